@@ -51,7 +51,8 @@ final class BlobReader {
     private Piece ask(long at, byte[] buffer) {
         int length = (int) Math.min(PIECE_BYTES, blob.sizeBytes() - at);
         MemorySegment target = MemorySegment.ofArray(buffer).asSlice(0, length);
-        return new Piece(buffer, length, peer.readBlob(blob.sha256(), at, target));
+        var read = new ChunkedRead(new ChunkedRead.Subject.BlobBytes(blob.sha256()), at, target);
+        return new Piece(buffer, length, peer.read(read));
     }
 
     private static void await(CompletableFuture<Void> here) throws IOException {

@@ -68,7 +68,8 @@ final class BulkCodec {
             case BulkFrame.AskTurn ask ->
                 header.setAskTurn(BulkAskTurn.newBuilder()
                         .setObject(BulkNames.encode(ask.key()))
-                        .setInsists(ask.insists()));
+                        .setInsists(ask.insists())
+                        .setForwards(ask.forwards()));
             case BulkFrame.EndTurn end ->
                 header.setEndTurn(BulkEndTurn.newBuilder()
                         .setObject(BulkNames.encode(end.key()))
@@ -143,7 +144,7 @@ final class BulkCodec {
             case FAILED -> new BulkFrame.Failed(id, header.getFailed().getWhy());
             case ASK_TURN -> {
                 BulkAskTurn ask = header.getAskTurn();
-                yield new BulkFrame.AskTurn(id, BulkNames.decode(ask.getObject()), ask.getInsists());
+                yield new BulkFrame.AskTurn(id, BulkNames.decode(ask.getObject()), ask.getInsists(), ask.getForwards());
             }
             case END_TURN -> {
                 BulkEndTurn end = header.getEndTurn();

@@ -220,10 +220,12 @@ final class BulkConnection {
         }
         switch (request) {
             case BulkFrame.ReadObject read ->
-                outbox.addChunk(() -> {
-                    server.answer(read, channel);
-                    unanswered.decrementAndGet();
-                });
+                server.whenReadable(
+                        read,
+                        () -> outbox.addChunk(() -> {
+                            server.answer(read, channel);
+                            unanswered.decrementAndGet();
+                        }));
             case BulkFrame.ReadBlob read ->
                 outbox.addChunk(() -> {
                     server.answer(read, channel);

@@ -39,8 +39,9 @@ sealed interface BulkFrame {
      * Asks for a turn to read a large object. Answered with {@link Done} when the sender may read it here, or with {@link Elsewhere} if it should read another copy.
      *
      * @param insists true to get the turn here and at once
+     * @param forwards whether the sender serves the bytes while they arrive (BULK-8)
      */
-    record AskTurn(int id, CopyKey key, boolean insists) implements Request {}
+    record AskTurn(int id, CopyKey key, boolean insists, boolean forwards) implements Request {}
 
     /**
      * Ends a turn.

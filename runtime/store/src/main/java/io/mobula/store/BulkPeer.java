@@ -191,8 +191,8 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
      *
      * @param insists true to read from the peer at once, even if others read there
      */
-    CompletableFuture<BulkFrame.Answer> askTurn(CopyKey key, boolean insists) {
-        return send(id -> new BulkFrame.AskTurn(id, key, insists));
+    CompletableFuture<BulkFrame.Answer> askTurn(CopyKey key, boolean insists, boolean forwards) {
+        return send(id -> new BulkFrame.AskTurn(id, key, insists, forwards));
     }
 
     /** Tells the peer that the turn is over. Sent only once, and only if there is a connection, because a turn ends with its connection anyway. */
@@ -238,11 +238,7 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         return whenClosed;
     }
 
-    CompletableFuture<Void> readBlob(String sha256, long offset, MemorySegment target) {
-        return read(new ChunkedRead(new ChunkedRead.Subject.BlobBytes(sha256), offset, target));
-    }
-
-    private CompletableFuture<Void> read(ChunkedRead read) {
+    CompletableFuture<Void> read(ChunkedRead read) {
         synchronized (this) {
             reads.add(read);
             closed.ifPresent(why -> read.fail(gone(why)));
@@ -265,12 +261,12 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
     }
 
     private boolean sendChunkRequest() {
-        if (inFlight >= WINDOW_CHUNKS) return false;
         Optional<ChunkedRead> read = pick();
         if (read.isEmpty()) return false;
-        var ask = new ChunkRequest(read.get(), read.get().take(CHUNK_BYTES), epoch);
+        picks++;
+        var ask = new ChunkRequest(read.get(), read.get().take(), epoch);
         if (connection.orElseThrow().ask(ask)) {
-            inFlight++;
+            if (!read.get().pace.hasOwnWindow()) inFlight++;
             return true;
         }
         read.get().lost(ask.chunk);
@@ -287,10 +283,10 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
 
     /** The read that gets the next chunk: the one with the fewest missing bytes, and every eighth time the oldest, so that long reads make progress. */
     private Optional<ChunkedRead> pick() {
-        boolean oldest = ++picks % OLDEST_EVERY == 0;
+        boolean oldest = picks % OLDEST_EVERY == OLDEST_EVERY - 1;
         Optional<ChunkedRead> best = Optional.empty();
         for (ChunkedRead read : reads) {
-            if (!read.wantsChunk()) continue;
+            if (!read.wantsChunk() || (inFlight >= WINDOW_CHUNKS && !read.pace.hasOwnWindow())) continue;
             if (best.isEmpty() || read.missingBytes() < best.get().missingBytes()) best = Optional.of(read);
             if (oldest) break;
         }
@@ -395,10 +391,13 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         }
 
         private void over(Runnable outcome) {
+            long firstGap;
             synchronized (BulkPeer.this) {
-                if (askedIn == epoch) inFlight--;
+                if (askedIn == epoch && !read.pace.hasOwnWindow()) inFlight--;
                 outcome.run();
+                firstGap = read.firstGap();
             }
+            read.progress.accept(firstGap);
             completeIfOver(read);
             pump();
         }

@@ -23,7 +23,20 @@ final class BulkServer {
         this.served = served;
     }
 
+    /** Runs the action at once, unless this process is still waiting for the requested bytes. */
+    void whenReadable(BulkFrame.ReadObject read, Runnable action) {
+        Arrival arrival = served.objects().arrivals().get(read.key());
+        if (arrival == null) action.run();
+        else arrival.await(read.offset() + read.length(), action);
+    }
+
     void answer(BulkFrame.ReadObject read, FrameChannel channel) throws IOException {
+        Arrival arrival = served.objects().arrivals().get(read.key());
+        if (arrival != null && arrival.read(read.offset(), scratch(read.length()))) {
+            channel.write(new BulkFrame.Data(read.id(), read.length()), scratch.flip());
+            served.objects().countOut(read.length());
+            return;
+        }
         Optional<Pin> found = served.objects().pin(read.key());
         if (found.isEmpty()) {
             String loss =

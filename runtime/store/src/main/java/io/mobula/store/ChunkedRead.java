@@ -5,7 +5,9 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 
 /**
  * A transfer of one object or blob into memory, in chunks. It remembers the missing chunks, so that it can continue over another connection. Guarded by the lock of its {@link BulkPeer}, except for
@@ -38,6 +40,17 @@ final class ChunkedRead {
      */
     record Chunk(long at, int length) {}
 
+    /**
+     * How the chunks are requested.
+     *
+     * @param hasOwnWindow true if the peer may wait for the bytes itself. Such requests must not hold up other reads
+     */
+    record Pace(int chunkBytes, boolean hasOwnWindow) {
+        static final Pace SHARED = new Pace(BulkPeer.CHUNK_BYTES, false);
+    }
+
+    final Pace pace;
+    final LongConsumer progress;
     final CompletableFuture<Void> done = new CompletableFuture<>();
     private final Subject subject;
     private final MemorySegment target;
@@ -48,6 +61,9 @@ final class ChunkedRead {
     /** Chunks that were requested and lost with their connection. */
     private final ArrayDeque<Chunk> lost = new ArrayDeque<>();
 
+    /** The offsets of the chunks that were requested and have not arrived. */
+    private final TreeSet<Long> gaps = new TreeSet<>();
+
     /** Offset in the target of the first byte that was never requested. */
     private long next;
 
@@ -56,24 +72,37 @@ final class ChunkedRead {
     private Optional<TransferException> failure = Optional.empty();
 
     ChunkedRead(Subject subject, long base, MemorySegment target) {
+        this(subject, base, target, Pace.SHARED, _ -> {});
+    }
+
+    /** @param progress gets the offset in the object or blob up to which no byte is missing; it is called without the lock */
+    ChunkedRead(Subject subject, long base, MemorySegment target, Pace pace, LongConsumer progress) {
+        this.pace = pace;
+        this.progress = progress;
         this.subject = subject;
         this.base = base;
         this.target = target;
     }
 
     boolean wantsChunk() {
-        return failure.isEmpty() && (!lost.isEmpty() || next < target.byteSize());
+        return failure.isEmpty() && inFlight < BulkPeer.WINDOW_CHUNKS && (!lost.isEmpty() || next < target.byteSize());
     }
 
     long missingBytes() {
         return target.byteSize() - arrivedBytes;
     }
 
+    /** The offset in the object or blob of the first missing byte. */
+    long firstGap() {
+        return base + (gaps.isEmpty() ? next : gaps.first());
+    }
+
     /** Returns the next chunk to request and counts it as in flight. */
-    Chunk take(int chunkBytes) {
+    Chunk take() {
         inFlight++;
         if (!lost.isEmpty()) return lost.remove();
-        var chunk = new Chunk(next, (int) Math.min(chunkBytes, target.byteSize() - next));
+        var chunk = new Chunk(next, (int) Math.min(pace.chunkBytes, target.byteSize() - next));
+        gaps.add(next);
         next += chunk.length;
         return chunk;
     }
@@ -88,6 +117,7 @@ final class ChunkedRead {
 
     void arrived(Chunk chunk) {
         inFlight--;
+        gaps.remove(chunk.at);
         arrivedBytes += chunk.length;
     }
 

@@ -20,8 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -48,6 +50,7 @@ public final class ObjectStore implements AutoCloseable {
     private final RoomQueue rooms;
     private final DiskReads disk;
     private final MemoryReclaimer reclaimer;
+    private final Map<CopyKey, Arrival> arrivals = new ConcurrentHashMap<>();
     private final LongAdder movedIn = new LongAdder();
     private final LongAdder movedOut = new LongAdder();
 
@@ -320,6 +323,11 @@ public final class ObjectStore implements AutoCloseable {
             wanted = rooms.size() > 0;
         }
         if (wanted || state.spill.map(SpillFiles::hasReleased).orElse(false)) reclaimer.wake();
+    }
+
+    /** The reserved objects that peers may read already. */
+    Map<CopyKey, Arrival> arrivals() {
+        return arrivals;
     }
 
     void countIn(long bytes) {

@@ -2,13 +2,15 @@ package io.mobula.store;
 
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
+import io.mobula.core.store.ReadTree;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A peer's turn to read a large object of this process. It is answered once, and pins the object while the peer reads it here (BULK-4). */
 final class ReadTurn {
     final CopyKey key;
-    final ProcessId reader;
+    final ReadTree.Reader reader;
+    private final boolean insists;
     private final int request;
     private final Consumer<BulkFrame.Answer> answer;
 
@@ -20,17 +22,20 @@ final class ReadTurn {
     ReadTurn(BulkFrame.AskTurn ask, ProcessId reader, Consumer<BulkFrame.Answer> answer) {
         this.key = ask.key();
         this.request = ask.id();
-        this.reader = reader;
+        this.reader = new ReadTree.Reader(reader, ask.forwards());
+        this.insists = ask.insists();
         this.answer = answer;
     }
 
     /** Starts the turn: the peer reads here, or at {@code copy} if that is present. Returns false if this process does not have the object any more. */
     synchronized boolean begin(ObjectStore objects, Optional<ProcessId> copy) {
         if (over) return true;
+        // An arrival ends after its object is sealed, so it is looked for first.
+        boolean isArriving = insists && objects.arrivals().containsKey(key);
         Optional<Pin> here = objects.pin(key);
         if (here.isEmpty()) {
-            answer(new BulkFrame.NotFound(request, "object " + key));
-            return false;
+            answer(isArriving ? new BulkFrame.Done(request) : new BulkFrame.NotFound(request, "object " + key));
+            return isArriving;
         }
         // A primary needs no pin: the store never drops it, and can read it from disk.
         if (copy.isEmpty() && here.get().isEvictable()) hold = here;

@@ -142,24 +142,24 @@ public final class Transfers {
 
     private CompletableFuture<Pin> fetchInto(Transfer transfer, Reservation room) {
         SharedRead read;
-        CompletableFuture<Void> arrival;
         try {
-            read = new SharedRead(peers, transfer.key, transfer.from, room.memory(), SharedRead.TurnTimeouts.DEFAULT);
-            arrival = read.begin();
+            read = new SharedRead(peers, store.arrivals(), transfer, room.memory(), SharedRead.TurnTimeouts.DEFAULT);
         } catch (RuntimeException | Error noPeer) {
             room.close();
             throw noPeer;
         }
-        return arrival.handle((_, failure) -> {
-            if (failure == null) {
-                Pin whole = room.seal();
-                read.end(true);
-                return whole;
-            }
-            room.close();
-            read.end(false);
-            throw failure instanceof CompletionException known ? known : new CompletionException(failure);
-        });
+        return CompletableFuture.completedFuture(read)
+                .thenCompose(SharedRead::begin)
+                .handle((_, failure) -> {
+                    if (failure == null) {
+                        Pin whole = room.seal();
+                        read.end(true);
+                        return whole;
+                    }
+                    read.end(false);
+                    room.close();
+                    throw failure instanceof CompletionException known ? known : new CompletionException(failure);
+                });
     }
 
     private void arrived(Transfer transfer, Pin first) {

@@ -17,7 +17,7 @@
  *   <li>STORE-5 a primary that was not freed is in memory or on disk, or its loss was reported;
  *   <li>BULK-1 the reader thread of a connection never writes to it, so two processes that send chunks to each other cannot block each other;
  *   <li>BULK-2 answers come in the order of the requests for one object, and a lost chunk is requested again on the next connection;
- *   <li>BULK-3 … BULK-7 large objects with many readers, and loans: see {@code docs/protocols.md}.
+ *   <li>BULK-3 … BULK-8 large objects with many readers, and loans: see {@code docs/protocols.md}.
  * </ol>
  */
 @NullMarked

@@ -39,7 +39,7 @@ class BulkCodecTest {
                 Arguments.of(new BulkFrame.Done(6), "08063a00"),
                 Arguments.of(new BulkFrame.Failed(7, "y"), "080742030a0179"),
                 Arguments.of(
-                        new BulkFrame.AskTurn(8, key(5), true),
+                        new BulkFrame.AskTurn(8, key(5), true, false),
                         "08084a200a1c0905000000000000001105000000000000001a0608011007200120051001"),
                 Arguments.of(
                         new BulkFrame.EndTurn(9, key(5), true),

@@ -13,6 +13,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -58,7 +59,7 @@ class SharedReadTest {
     /** Takes a turn at the source and never ends it, so that the source has one more reader. */
     private BulkPeer takeTurn() throws Exception {
         BulkPeer reader = cluster.start().peer(source.id);
-        reader.askTurn(key(1), false).get();
+        reader.askTurn(key(1), false, false).get();
         return reader;
     }
 
@@ -115,7 +116,7 @@ class SharedReadTest {
     }
 
     @Test
-    void readsAgainFromTheSourceWhenTheProcessWithTheCopyDies() throws Exception {
+    void readsTheRestFromTheSourceWhenTheProcessWithTheCopyDies() throws Exception {
         takeTurn();
         BulkCluster.Member dying = cluster.start();
         read(dying);
@@ -128,10 +129,62 @@ class SharedReadTest {
             assertTrue(turn.insists(), "nobody is sent on from a copy");
             half.write(new BulkFrame.Done(turn.id()));
             var chunk = (BulkFrame.ReadObject) half.read().orElseThrow();
-            half.write(new BulkFrame.Data(chunk.id(), chunk.length()), ByteBuffer.allocate(chunk.length()));
+            half.write(new BulkFrame.Data(chunk.id(), chunk.length()), ByteBuffer.wrap(large, 0, chunk.length()));
             cluster.refuseCallsTo(dying);
         }
         read(fetched);
+        source.hasSent(2L * LARGE - LARGE / 128);
+    }
+
+    /** Starts a reader that stays between the turn and the bytes, until the test supplies them. */
+    private Arrival halfway(BulkCluster.Member member, Duration maxStall) throws Exception {
+        var arrival = new Arrival(MemorySegment.ofArray(large), maxStall);
+        arrival.advanceTo(LARGE / 2);
+        member.objects.arrivals().put(key(1), arrival);
+        member.peer(source.id).askTurn(key(1), false, true).get();
+        return arrival;
+    }
+
+    @Test
+    void bytesArePassedOnWhileTheyArrive() throws Exception {
+        BulkCluster.Member first = cluster.start();
+        Arrival arrival = halfway(first, Duration.ofMinutes(5));
+        BulkCluster.Member second = cluster.start();
+        CompletableFuture<Pin> ofSecond = fetch(second);
+        first.hasSent(LARGE / 2);
+        CompletableFuture<Pin> ofThird = fetch(cluster.start());
+        second.hasSent(LARGE / 2);
+        assertFalse(ofSecond.isDone());
+
+        put(first.objects, 2, bytes(2, SMALL));
+        heard(second.peer(first.id)); // the waiting requests hold up no other read
+        arrival.advanceTo(LARGE);
+        read(ofSecond);
+        read(ofThird);
+        source.hasSent(0);
+    }
+
+    @Test
+    void whenAChainBreaksOnlyTheNextReaderReturnsToTheSource() throws Exception {
+        BulkCluster.Member first = cluster.start();
+        Arrival arrival = halfway(first, Duration.ofMinutes(5));
+        BulkCluster.Member second = cluster.start();
+        CompletableFuture<Pin> ofSecond = fetch(second);
+        first.hasSent(LARGE / 2);
+        CompletableFuture<Pin> ofThird = fetch(cluster.start());
+        second.hasSent(LARGE / 2);
+
+        arrival.end();
+        read(ofSecond);
+        read(ofThird);
+        source.hasSent(LARGE / 2);
+    }
+
+    @Test
+    void aReaderLeavesACopyThatGetsNoMoreBytes() throws Exception {
+        halfway(cluster.start(), Duration.ofMillis(1));
+        read(cluster.start());
+        source.hasSent(LARGE / 2);
     }
 
     @Test
@@ -139,13 +192,13 @@ class SharedReadTest {
         BulkCluster.Member holder = cluster.start();
         read(holder);
         BulkPeer reader = cluster.start().peer(holder.id);
-        reader.askTurn(key(1), true).get();
+        reader.askTurn(key(1), true, false).get();
         byte[] tooMuch = new byte[BulkCluster.STORE_MIB * MIB - LARGE + 1];
         assertThrows(ObjectStoreFullException.class, () -> put(holder.objects, 3, tooMuch));
         holder.objects.free(key(1));
         var target = MemorySegment.ofArray(new byte[LARGE]);
         assertEquals(TransferException.Reason.NOT_FOUND, failure(reader.fetch(key(1), target)));
-        assertEquals(TransferException.Reason.NOT_FOUND, failure(reader.askTurn(key(1), true)));
+        assertEquals(TransferException.Reason.NOT_FOUND, failure(reader.askTurn(key(1), true, false)));
         put(holder.objects, 3, tooMuch);
     }
 
@@ -154,12 +207,17 @@ class SharedReadTest {
         takeTurn();
         takeTurn();
         BulkCluster.Member reader = cluster.start();
-        CompletableFuture<BulkFrame.Answer> waiting = reader.peer(source.id).askTurn(key(1), false);
+        CompletableFuture<BulkFrame.Answer> waiting = reader.peer(source.id).askTurn(key(1), false, false);
         heard(reader.peer(source.id));
         assertFalse(waiting.isDone());
         var target = new byte[LARGE];
-        var impatient = new SharedRead.TurnTimeouts(Duration.ofMillis(1), Long.MAX_VALUE);
-        new SharedRead(cluster.start()::peer, key(1), source.id, MemorySegment.ofArray(target), impatient)
+        var impatient = new SharedRead.TurnTimeouts(Duration.ofMillis(1), Long.MAX_VALUE, Duration.ZERO);
+        new SharedRead(
+                        cluster.start()::peer,
+                        new HashMap<>(),
+                        new Transfer(key(1), source.id, LARGE),
+                        MemorySegment.ofArray(target),
+                        impatient)
                 .begin()
                 .get();
         assertEquals(-1, MemorySegment.ofArray(large).mismatch(MemorySegment.ofArray(target)));
@@ -171,7 +229,7 @@ class SharedReadTest {
         BulkPeer first = takeTurn();
         takeTurn();
         CompletableFuture<BulkFrame.Answer> next =
-                cluster.start().peer(source.id).askTurn(key(1), false);
+                cluster.start().peer(source.id).askTurn(key(1), false, false);
         first.close();
         assertTrue(next.get() instanceof BulkFrame.Done);
     }

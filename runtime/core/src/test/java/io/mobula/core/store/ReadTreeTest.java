@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.ReadTree.Place;
+import io.mobula.core.store.ReadTree.Reader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ class ReadTreeTest {
     }
 
     private List<Place<Integer>> ask(int turn) {
-        return tree.asked(turn, node(turn));
+        return tree.asked(turn, new Reader(node(turn), false));
     }
 
     private static Place<Integer> atSource(int turn) {
@@ -41,10 +42,45 @@ class ReadTreeTest {
         assertEquals(List.of(atSource(2)), ask(2));
         for (int turn = 3; turn <= 8; turn++) assertEquals(List.of(), ask(turn));
         assertEquals(List.of(at(1, 3), at(1, 4)), tree.ended(1, true));
-        assertEquals(List.of(at(2, 5), at(2, 6), atSource(7)), tree.ended(2, true));
+        assertEquals(List.of(at(2, 5), atSource(6), at(2, 7)), tree.ended(2, true));
         assertEquals(List.of(at(3, 8)), tree.ended(3, true));
         for (int turn = 4; turn <= 8; turn++) assertEquals(List.of(), tree.ended(turn, true));
         assertTrue(tree.isIdle());
+    }
+
+    private List<Place<Integer>> askAndForward(int turn) {
+        return tree.asked(turn, new Reader(node(turn), true));
+    }
+
+    @Test
+    void readersThatForwardFormAChainWhichBranchesAtItsLongest() {
+        assertEquals(List.of(atSource(1)), askAndForward(1));
+        for (int turn = 2; turn <= ReadTree.MAX_HOPS; turn++)
+            assertEquals(List.of(at(turn - 1, turn)), askAndForward(turn));
+        assertEquals(List.of(at(1, 100)), askAndForward(100));
+        assertEquals(List.of(at(100, 101)), askAndForward(101));
+    }
+
+    @Test
+    void aThousandReadersThatForwardAllBeginAtOnce() {
+        for (int turn = 1; turn <= 1000; turn++)
+            assertEquals(1, askAndForward(turn).size());
+    }
+
+    @Test
+    void aReaderOfAnEarlierReleaseGetsNoIncompleteCopy() {
+        askAndForward(1);
+        assertEquals(List.of(atSource(2)), ask(2));
+        assertEquals(List.of(), ask(3));
+    }
+
+    @Test
+    void aReaderThatBeginsAgainDoesNotWaitForItsOwnReader() {
+        askAndForward(1);
+        askAndForward(2);
+        askAndForward(3);
+        tree.ended(2, false);
+        assertEquals(List.of(atSource(2)), askAndForward(2));
     }
 
     @Test
@@ -54,7 +90,7 @@ class ReadTreeTest {
         tree.ended(1, true);
         assertEquals(List.of(at(1, 3)), ask(3));
         assertEquals(List.of(), tree.ended(3, false));
-        assertEquals(atSource(3), tree.insisted(3, node(3)));
+        assertEquals(atSource(3), tree.insisted(3, new Reader(node(3), false)));
         assertEquals(List.of(), ask(4), "the source has two readers, and nobody else has it");
         assertEquals(List.of(at(3, 4)), tree.ended(3, true));
     }
@@ -73,7 +109,7 @@ class ReadTreeTest {
     @Test
     void nobodyIsSentToADriver() {
         ask(1);
-        tree.asked(2, ProcessId.driver(1));
+        tree.asked(2, new Reader(ProcessId.driver(1), false));
         ask(3);
         assertEquals(List.of(atSource(3)), tree.ended(2, true));
     }
@@ -84,7 +120,7 @@ class ReadTreeTest {
         tree.ended(1, true);
         tree.ended(2, true);
         var executor = new ProcessId(ProcessId.Kind.NODE, 2, 5, 1);
-        assertEquals(List.of(new Place<>(9, Optional.of(node(2)))), tree.asked(9, executor));
+        assertEquals(List.of(new Place<>(9, Optional.of(node(2)))), tree.asked(9, new Reader(executor, false)));
     }
 
     @Test
@@ -168,13 +204,13 @@ class ReadTreeTest {
         switch (random.nextInt(8)) {
             case 0, 1, 2 -> {
                 model.waiting.put(turn, process);
-                model.placed(model.tree.asked(turn, process));
+                model.placed(model.tree.asked(turn, new Reader(process, false)));
             }
             case 3, 4, 5 -> end(model, any, random.nextInt(4) > 0);
             case 6 -> {
                 end(model, any, false);
                 model.insisting.add(turn);
-                model.reading.put(turn, model.tree.insisted(turn, process));
+                model.reading.put(turn, model.tree.insisted(turn, new Reader(process, false)));
             }
             default -> model.placed(model.tree.lost(process));
         }
