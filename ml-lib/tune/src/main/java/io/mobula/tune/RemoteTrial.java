@@ -271,7 +271,7 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
     private void endWatch() {
         if (watch.isEmpty()) return;
         try (WorkWatch ending = watch.get()) {
-            if (!Thread.currentThread().isInterrupted()) ending.end(hasCompleted);
+            if (!Thread.currentThread().isInterrupted()) ending.end(hasCompleted && worker.isEmpty());
         }
     }
 

@@ -248,10 +248,12 @@ class SweepFilesTest {
         assertEquals(List.of(), grid(1).changes(mobula, "s", code));
         Files.writeString(first, "2");
         assertEquals(changed, grid(1).changes(mobula, "s", code));
+        grid(1, 2).ifChanged(IfChanged.KEEP).fit(mobula, "s", code);
+        assertEquals(changed, grid(1, 2).changes(mobula, "s", code));
         grid(1).ifChanged(IfChanged.REPEAT).fit(mobula, "s", code);
         assertEquals(List.of(), grid(1).changes(mobula, "s", code));
         Files.writeString(data.resolve("2.csv"), "3");
-        assertEquals(changed, grid(1).changes(mobula, "s", code));
+        assertTrue(grid(1).changes(mobula, "s", code).getFirst().endsWith("the folder " + data + " has changed"));
     }
 
     @Test

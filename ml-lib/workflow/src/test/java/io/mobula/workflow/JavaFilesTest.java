@@ -118,6 +118,18 @@ class JavaFilesTest {
     }
 
     @Test
+    void aFileThatAppearsIsAChange() throws IOException {
+        Files.deleteIfExists(FOLDER.resolve("ready.flag"));
+        Workflow<Integer, Boolean> workflow = Workflow.durable(
+                "w",
+                Integer.class,
+                (w, _) -> w.task("test").cache(DAY).run(() -> Files.exists(Path.of("target/java-files/ready.flag"))));
+        assertEquals(false, Workflows.on(mobula).start(workflow, 1).result());
+        Files.createFile(FOLDER.resolve("ready.flag"));
+        assertEquals(true, Workflows.on(mobula).start(workflow, 1).result());
+    }
+
+    @Test
     void aLogThatOtherStepsContinueRepeatsNothing() throws IOException {
         Files.writeString(FOLDER.resolve("steps.log"), "earlier");
         assertDependsOn(

@@ -24,7 +24,7 @@ public record CapturedPath(@Field(1) Read read, @Field(2) long newestMillis) {
         if (path.getFileName() == null || !SecretMask.ofProcess().apply(text).equals(text)) return Optional.empty();
         try {
             boolean isFolder = Files.isDirectory(path);
-            Read read = NamedPath.ofPresentTypes(NamedPath.read(isFolder ? Kind.CONTENTS : Kind.DECLARED, text));
+            Read read = NamedPath.ofPresentTypes(NamedPath.read(Kind.DECLARED, text));
             if (isFolder ? read.types().isEmpty() : !Files.isRegularFile(path) || Files.size(path) == 0)
                 return Optional.empty();
             long newestMillis = isFolder ? changeTimes(read).max().orElse(0) : 0;

@@ -60,7 +60,10 @@ public final class JavaPaths {
         for (String text : texts.written())
             if (!new File(text).exists()) PathTexts.parse(text).ifPresent(missing::add);
         join();
-        for (Path path : List.copyOf(likely)) if (SETTINGS.contains(FileTree.type(path))) addSettings(path.toFile());
+        for (Path path : List.copyOf(likely))
+            // Other trials would see that an output is opened here, and take it for an input.
+            if (SETTINGS.contains(FileTree.type(path))
+                    && !JavaTexts.paths(texts.written()).contains(path)) addSettings(path.toFile());
         // The rules for values hold for their absolute paths.
         likely.removeIf(path -> path.isAbsolute() && texts.inValues().contains(path.toString()));
     }
@@ -74,7 +77,7 @@ public final class JavaPaths {
         return texts.updated();
     }
 
-    /** The existing files that a text names, and the folders whose paths have a slash. */
+    /** The existing files that a text names, and the folders whose paths have a slash or go to a library. */
     Set<Path> likely() {
         return likely;
     }
@@ -82,6 +85,21 @@ public final class JavaPaths {
     /** The folders whose names are plain words, or that lead to a named folder. */
     Set<Path> possible() {
         return possible;
+    }
+
+    /** The whole paths in the code that do not exist. The code may test for such a file. */
+    Set<Path> awaited() {
+        return JavaTexts.paths(texts.inCode().stream()
+                .filter(text -> text.startsWith("/") || (text.contains("/") && PathTexts.isFileName(text)))
+                .filter(text -> !text.contains(" ") && !COMPUTED.matcher(text).find() && !new File(text).exists())
+                .toList());
+    }
+
+    /** The texts of the code that may be addresses of databases or services. */
+    List<String> addresses() {
+        return texts.inCode().stream()
+                .filter(text -> text.contains("://") || text.startsWith("jdbc:"))
+                .toList();
     }
 
     /** The paths that the code may create. */
@@ -112,7 +130,7 @@ public final class JavaPaths {
         if (file.isFile()) namedTypes.add(PathTexts.type(file.getName()));
         else words.addAll(List.of(NO_WORD.split(text, 0)));
         if (ONLY_DOTS.matcher(file.getPath()).matches() || !file.exists() || OF_THE_BUILD.contains(text)) return;
-        name(file, file.isFile() || text.contains("/") ? likely : possible);
+        name(file, file.isFile() || text.contains("/") || texts.written().contains(text) ? likely : possible);
     }
 
     /** Names what exists of each folder with each text. */

@@ -86,7 +86,9 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         if (before.hasSameFiles(after)) {
             boolean isInput = counts != Counts.OPENED_FILES
                     || (Files.exists(path) && opened.orElse(Set.of()).contains(path.toRealPath()));
-            return isInput ? new StepReads(List.of(read(Kind.CONTENTS, path.toString())), List.of()) : StepReads.NONE;
+            return isInput
+                    ? new StepReads(List.of(read(Kind.CONTENTS, path.toString())), List.of())
+                    : new StepReads(List.of(), lost(opened));
         }
         var reads = new ArrayList<>(List.of(written(path)));
         after.files().keySet().stream().limit(MAX_SINGLE_FILES).forEach(file -> reads.add(written(file)));
@@ -96,12 +98,14 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
 
     private StepReads ofOpened(FileTree after, Optional<Set<Path>> opened) {
         Stream<Read> inputs = after.files().keySet().stream()
-                .filter(file -> opened.orElse(Set.of()).contains(file) && isUnchanged(file, after))
+                .filter(file -> isUnchanged(file, after)
+                        && (opened.orElse(Set.of()).contains(file) || Files.isSymbolicLink(file)))
                 .map(file -> read(Kind.CONTENTS, file.toString()));
-        boolean hasLostEvents = watch.isPresent() && opened.isEmpty();
-        return new StepReads(
-                Stream.concat(inputs, outputs(after).stream()).toList(),
-                hasLostEvents ? List.of(ReadTracker.TOO_MANY) : List.of());
+        return new StepReads(Stream.concat(inputs, outputs(after).stream()).toList(), lost(opened));
+    }
+
+    private List<String> lost(Optional<Set<Path>> opened) {
+        return watch.isPresent() && opened.isEmpty() ? List.of(ReadTracker.TOO_MANY) : List.of();
     }
 
     private StepReads ofFolder(FileTree after, Optional<Set<Path>> opened, boolean countsNewFiles) {

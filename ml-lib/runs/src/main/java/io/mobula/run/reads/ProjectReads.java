@@ -23,7 +23,7 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
 
     /** Code counts by what it does, and the others change no result. */
     private static final Pattern NO_DATA = Pattern.compile(
-            "(?i).*\\.(java|kts?|scala|class|jar|md|gradle|iml|segment|lock)|pom\\.xml|\\.git.*|(readme|licen[cs]e).*");
+            "(?i).*\\.(java|kts?|scala|class|jar|md|gradle|iml|segment|lock)|pom\\.xml|\\.git.*|(readme|licen[cs]e)(\\.(txt|rst))?");
 
     /** Empty if this system cannot tell which files are opened. */
     static Optional<ProjectReads> begin(RunStorage storage, JavaPaths paths, boolean isLong) {

@@ -143,6 +143,10 @@ public final class ReadTracker implements AutoCloseable {
         for (Path path : paths.likely())
             if (!isSkipped.test(path)) name(path, isLong ? Counts.OPENED_FILES : Counts.ALL);
         for (Path path : paths.possible()) if (!isSkipped.test(path)) name(path, Counts.OPENED_FILES);
+        if (need == Need.INPUTS || need == Need.ALL) {
+            paths.awaited().forEach(this::name);
+            paths.addresses().forEach(this::noteClients);
+        }
         if (need == Need.ALL) mayBeCreated.addAll(paths.missing());
         if (need == Need.FILES && !paths.mayCompute()) return;
         project = ProjectReads.begin(values.storage(), paths, isLong);
@@ -277,9 +281,17 @@ public final class ReadTracker implements AutoCloseable {
         found.stream()
                 .sorted(Comparator.comparing(read -> !read.isInput()))
                 .limit(MAX_READS)
-                .map(read -> need == Need.OF_LONG_WORK ? NamedPath.ofPresentTypes(read) : read)
+                .map(read -> need == Need.OF_LONG_WORK ? ofLongWork(read) : read)
                 .forEach(read -> withDigest(read).ifPresent(reads::add));
         return new StepReads(reads, List.copyOf(unseen));
+    }
+
+    /** The program compares it on another machine, where a file has another time. So only its contents may count. */
+    private static Read ofLongWork(Read read) {
+        Read typed = NamedPath.ofPresentTypes(read);
+        return typed.kind() == Kind.CONTENTS
+                ? new Read(Kind.DECLARED, typed.path(), typed.digest(), 0, typed.types(), typed.workingFolder())
+                : typed;
     }
 
     private StepReads ofProject(ProjectReads watched) {

@@ -22,16 +22,16 @@ import java.util.stream.Stream;
  * The files in the fingerprint of one start of a sweep or a training run: those that its program has captured, and those
  * that its trials or ranks were seen to use (ADR 106).
  *
- * @param withoutContents the hashes of the captured paths that were missing or empty at a start. The work may write them, so
- *     they never count. Such a text may also be a secret
+ * @param ignoredPaths the hashes of the captured paths that never count, because the work may write them. They were missing
+ *     or empty at a start, or are folders that changed while it ran. Such a text may also be a secret
  * @param confirmed the inputs that a whole task has left unchanged. A later change is an edit, even while tasks run
  * @param unconfirmed the other inputs. They are dropped if a task sees them change
- * @param outputs the paths that tasks have written. They never become inputs
+ * @param outputs the paths that tasks have written. They do not become inputs in this start
  */
 @StoredRecord(103)
 public record WorkFiles(
         @Field(1) List<CapturedPath> captured,
-        @Field(2) List<String> withoutContents,
+        @Field(2) List<String> ignoredPaths,
         @Field(3) List<Read> confirmed,
         @Field(4) List<Read> unconfirmed,
         @Field(5) List<String> outputs)
@@ -46,20 +46,24 @@ public record WorkFiles(
     /** The captured paths as they are now. */
     public static WorkFiles capturing(Collection<Path> paths, RunStorage storage) {
         var captured = new ArrayList<CapturedPath>();
-        var withoutContents = new ArrayList<String>();
+        var ignoredPaths = new ArrayList<String>();
         for (Path path : paths)
             CapturedPath.at(path, storage)
-                    .ifPresentOrElse(captured::add, () -> withoutContents.add(hash(path.toString())));
-        return new WorkFiles(captured, withoutContents, List.of(), List.of(), List.of());
+                    .ifPresentOrElse(captured::add, () -> ignoredPaths.add(hash(path.toString())));
+        return new WorkFiles(captured, ignoredPaths, List.of(), List.of(), List.of());
     }
 
     private static String hash(String path) {
         return ValueText.hash(path);
     }
 
+    public boolean ignores(String path) {
+        return ignoredPaths.contains(hash(path));
+    }
+
     /** These files, where the captured paths with these hashes never count. */
     public WorkFiles ignoring(Collection<String> hashes) {
-        var ignored = new LinkedHashSet<>(withoutContents);
+        var ignored = new LinkedHashSet<>(ignoredPaths);
         var counted = new ArrayList<CapturedPath>();
         for (CapturedPath one : captured)
             if (hashes.contains(hash(one.read().path())))
@@ -72,17 +76,22 @@ public record WorkFiles(
      * These files for a start after another. An unchanged folder keeps its types, so that a report beside the data never counts.
      *
      * @param isSameWork whether the code and the values are equal, so that the earlier inputs are inputs again
+     * @param endMillis the last time at which the earlier start may have written a file
      */
-    public WorkFiles after(WorkFiles earlier, boolean isSameWork, ReadCheck check) {
-        WorkFiles counted = ignoring(earlier.withoutContents);
+    public WorkFiles after(WorkFiles earlier, boolean isSameWork, ReadCheck check, long endMillis) {
+        WorkFiles counted = ignoring(earlier.ignoredPaths);
         var aligned = new LinkedHashMap<String, CapturedPath>();
         counted.captured.forEach(now -> aligned.put(hash(now.read().path()), now));
-        var ignored = new ArrayList<>(counted.withoutContents);
+        var ignored = new ArrayList<>(counted.ignoredPaths);
         for (CapturedPath old : earlier.captured) {
             String hash = hash(old.read().path());
             // A path that is missing on this machine counts again when it is back.
             if (ignored.remove(hash)
                     || (aligned.containsKey(hash) && change(old.read(), check).isEmpty())) aligned.put(hash, old);
+            else if (old.isWrittenUntil(endMillis)) {
+                aligned.remove(hash);
+                ignored.add(hash);
+            }
         }
         WorkFiles seen = isSameWork ? earlier : NONE;
         return new WorkFiles(
@@ -90,7 +99,7 @@ public record WorkFiles(
                 ignored,
                 seen.confirmed.stream().map(check::observe).toList(),
                 seen.unconfirmed.stream().map(check::observe).toList(),
-                seen.outputs);
+                List.of());
     }
 
     /** These files with those that a task has seen. The first digest of an input stays. */
@@ -111,7 +120,7 @@ public record WorkFiles(
             var read = new Read(input.kind(), input.path(), input.digest(), 0, input.types(), "");
             Read place = read.withDigest("");
             if (read.digest().isEmpty() || sure.containsKey(place) || isOutput(read, allOutputs)) continue;
-            if (withoutContents.contains(hash(read.path()))) continue;
+            if (ignores(read.path())) continue;
             if (!open.containsKey(place) && chars < MAX_CHARS_OF_INPUTS) {
                 open.put(place, read);
                 chars += read.path().length();
@@ -121,7 +130,7 @@ public record WorkFiles(
         open.values().removeIf(read -> isOutput(read, written));
         return new WorkFiles(
                 captured,
-                withoutContents,
+                ignoredPaths,
                 List.copyOf(sure.values()),
                 List.copyOf(open.values()),
                 allOutputs.stream().limit(MAX_OUTPUTS).toList());
@@ -143,11 +152,12 @@ public record WorkFiles(
     /**
      * One phrase for each input that differs now. A missing file is no change, because it may lie on another machine.
      *
-     * @param endMillis the last time at which the work may have written a file
+     * @param present the files of the present start, {@link #after} the last one
      */
-    public List<String> changes(ReadCheck check, long endMillis) {
+    public List<String> changes(ReadCheck check, WorkFiles present) {
         List<Read> ofProgram = captured.stream()
-                .filter(one -> change(one.read(), check).isPresent() && !one.isWrittenUntil(endMillis))
+                .filter(one -> !present.ignores(one.read().path())
+                        && change(one.read(), check).isPresent())
                 .map(CapturedPath::read)
                 .toList();
         Stream<Read> ofTasks = Stream.concat(confirmed.stream(), unconfirmed.stream())

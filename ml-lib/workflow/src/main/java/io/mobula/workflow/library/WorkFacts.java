@@ -75,8 +75,8 @@ public final class WorkFacts {
         StoredFingerprint aligned = work.facts();
         for (Fact fact : before.facts()) if (isOfEarlierForm(fact)) aligned = aligned.with(fact);
         WorkFiles files = work.files()
-                .ignoring(PathFacts.of(before).withoutContents())
-                .after(lastStart.get().files(), aligned.equals(before), new ReadCheck(source.storage));
+                .ignoring(PathFacts.of(before).outputs(source.paths, endMillis))
+                .after(lastStart.get().files(), aligned.equals(before), new ReadCheck(source.storage), endMillis);
         return new WorkFacts(new SavedWork(aligned, files), source, endMillis);
     }
 
@@ -87,12 +87,15 @@ public final class WorkFacts {
                         && !names(work.facts()).contains(before.name()));
     }
 
-    /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. */
+    /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. Call {@link #after} first. */
     public List<String> differencesFrom(SavedWork earlier) {
         StoredFingerprint facts = earlier.facts().only(fact -> !PathFacts.isOne(fact));
         var phrases = new ArrayList<>(labelled(work.facts()).differencesFrom(labelled(facts)));
-        phrases.addAll(earlier.files().changes(new ReadCheck(source.storage), endMillis));
-        phrases.addAll(PathFacts.of(earlier.facts()).changes(source.paths, source.storage, endMillis));
+        phrases.addAll(earlier.files().changes(new ReadCheck(source.storage), work.files()));
+        List<Path> counted = source.paths.stream()
+                .filter(path -> !work.files().ignores(path.toString()))
+                .toList();
+        phrases.addAll(PathFacts.of(earlier.facts()).changes(counted, source.storage));
         return phrases;
     }
 

@@ -41,45 +41,67 @@ public record PathFacts(Map<String, String> texts) {
         return fact.name().startsWith(PATH);
     }
 
-    /** The hashes of the paths that were missing or empty. */
-    public List<String> withoutContents() {
-        return texts.keySet().stream()
-                .filter(hash -> NO_INPUT.equals(texts.get(hash)))
-                .toList();
-    }
-
     /**
-     * One phrase for each of these paths that has a fact, and other contents now.
+     * The hashes of the paths that were missing or empty, and of those folders that changed while the work ran.
      *
      * @param endMillis the last time at which the work may have written a file
      */
-    public List<String> changes(Collection<Path> paths, RunStorage storage, long endMillis) {
-        var phrases = new ArrayList<String>();
-        for (Path path : paths) {
-            String text = texts.getOrDefault(ValueText.hash(path.toString()), NO_INPUT);
-            if (!text.equals(NO_INPUT) && differs(path, List.of(text.split(" ", -1)), storage, endMillis))
-                phrases.add((Files.isDirectory(path) ? "the folder " : "the file ") + path + " has changed");
-        }
-        return phrases;
+    public List<String> outputs(Collection<Path> paths, long endMillis) {
+        return Stream.concat(
+                        texts.keySet().stream().filter(hash -> NO_INPUT.equals(texts.get(hash))),
+                        paths.stream()
+                                .filter(path -> getsResults(path, endMillis))
+                                .map(PathFacts::hash))
+                .toList();
     }
 
-    private static boolean differs(Path path, List<String> words, RunStorage storage, long endMillis) {
+    /** One phrase for each of these paths that has a fact, and other contents now. */
+    public List<String> changes(Collection<Path> paths, RunStorage storage) {
+        return paths.stream()
+                .filter(path -> !words(path).isEmpty() && differs(path, words(path), storage))
+                .map(path -> (Files.isDirectory(path) ? "the folder " : "the file ") + path + " has changed")
+                .toList();
+    }
+
+    private static String hash(Path path) {
+        return ValueText.hash(path.toString());
+    }
+
+    private List<String> words(Path path) {
+        String text = texts.getOrDefault(hash(path), NO_INPUT);
+        return text.equals(NO_INPUT) ? List.of() : List.of(text.split(" ", -1));
+    }
+
+    private boolean getsResults(Path folder, long endMillis) {
+        List<String> words = words(folder);
+        if (words.size() < 3) return false;
+        long newestMillis = Long.parseLong(words.get(1));
+        try {
+            return counted(list(folder), words).stream()
+                    .anyMatch(file -> file.changedMillis > newestMillis && file.changedMillis <= endMillis);
+        } catch (IOException | UncheckedIOException unreadable) {
+            return false;
+        }
+    }
+
+    private static boolean differs(Path path, List<String> words, RunStorage storage) {
         try {
             if (!Files.isDirectory(path))
                 return Files.size(path) > 0
                         && !ValueText.hash(storage.hashFile(path)).equals(words.getFirst());
             List<Entry> all = list(path);
-            if (all.isEmpty() || words.size() < 3) return !all.isEmpty();
-            long newestMillis = Long.parseLong(words.get(1));
-            List<Entry> counted = all.stream()
-                    .filter(file -> words.subList(2, words.size()).contains(PathTexts.type(file.name)))
-                    .toList();
-            boolean getsResults = counted.stream()
-                    .anyMatch(file -> file.changedMillis > newestMillis && file.changedMillis <= endMillis);
-            return !getsResults && !hash(counted, storage).equals(words.getFirst());
+            return !all.isEmpty()
+                    && (words.size() < 3 || !hash(counted(all, words), storage).equals(words.getFirst()));
         } catch (IOException | UncheckedIOException unreadable) {
             return false;
         }
+    }
+
+    private static List<Entry> counted(List<Entry> all, List<String> words) {
+        List<String> types = words.subList(2, words.size());
+        return all.stream()
+                .filter(file -> types.contains(PathTexts.type(file.name)))
+                .toList();
     }
 
     private static List<Entry> list(Path folder) throws IOException {

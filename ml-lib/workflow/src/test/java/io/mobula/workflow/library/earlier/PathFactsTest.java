@@ -1,6 +1,7 @@
 package io.mobula.workflow.library.earlier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -35,16 +36,15 @@ class PathFactsTest {
         List<Path> paths = List.of(file, folder, log);
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             RunStorage storage = RunStorage.of(mobula);
-            assertEquals(List.of(), facts.changes(paths, storage, 2_000));
-            assertEquals(List.of(ValueText.hash(log.toString())), facts.withoutContents());
+            assertEquals(List.of(), facts.changes(paths, storage));
+            assertEquals(List.of(ValueText.hash(log.toString())), facts.outputs(paths, 2_000));
 
             Files.writeString(file, "2");
             Files.writeString(folder.resolve("b.csv"), "2");
 
             String ofFile = "the file " + file + " has changed";
-            assertEquals(
-                    List.of(ofFile, "the folder " + folder + " has changed"), facts.changes(paths, storage, 2_000));
-            assertEquals(List.of(ofFile), facts.changes(paths, storage, Long.MAX_VALUE));
+            assertEquals(List.of(ofFile, "the folder " + folder + " has changed"), facts.changes(paths, storage));
+            assertTrue(facts.outputs(paths, Long.MAX_VALUE).contains(ValueText.hash(folder.toString())));
         }
     }
 }
