@@ -30,7 +30,19 @@ record Assignment(
         @AddedField Optional<TrialGroup> group,
         @AddedField Optional<JavaTexts> watched) {
     Assignment(String id, int trial, int repeat, int run, int attempt, TrialCheckpoint checkpoint) {
-        this(id, trial, repeat, run, attempt, checkpoint, 0, Optional.empty(), Optional.empty());
+        this(id, trial, repeat, run, attempt, checkpoint, 0, Optional.empty());
+    }
+
+    Assignment(
+            String id,
+            int trial,
+            int repeat,
+            int run,
+            int attempt,
+            TrialCheckpoint checkpoint,
+            int furtherThreads,
+            Optional<TrialGroup> group) {
+        this(id, trial, repeat, run, attempt, checkpoint, furtherThreads, group, Optional.empty());
     }
 
     Assignment(TaskId task, String id, int repeat, int attempt, Optional<Checkpoint> from) {

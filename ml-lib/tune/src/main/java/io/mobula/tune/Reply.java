@@ -33,7 +33,11 @@ record Reply(
     }
 
     Reply(int trial, int run, int iteration, Verdict verdict, String reason) {
-        this(trial, run, iteration, verdict, reason, Optional.empty(), 0);
+        this(trial, run, iteration, verdict, reason, Optional.empty());
+    }
+
+    Reply(int trial, int run, int iteration, Verdict verdict, String reason, Optional<SweepAnswer> answer) {
+        this(trial, run, iteration, verdict, reason, answer, 0);
     }
 
     Reply(TaskId task, TrialCall call, SweepAnswer answer) {

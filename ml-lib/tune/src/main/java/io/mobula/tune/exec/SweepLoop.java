@@ -215,12 +215,10 @@ final class SweepLoop<C, M> implements TrialRunner.Listener {
 
     @Override
     public void requested(TaskId task, TrialCall call, SweepRequest.Action action) {
-        if (action instanceof SweepRequest.KeepFiles) running.replace(task, OptionalLong.empty());
+        boolean hasEnded = action instanceof SweepRequest.KeepFiles;
+        if (hasEnded) running.replace(task, OptionalLong.empty());
         if (requests.saveFiles(task, call, action)) {
-            runner.reply(
-                    task,
-                    call,
-                    Optional.of("its code has ended").filter(_ -> action instanceof SweepRequest.KeepFiles));
+            runner.reply(task, call, hasEnded ? Optional.of("its code has ended") : Optional.empty());
             return;
         }
         if (!isCurrent(task)) {
