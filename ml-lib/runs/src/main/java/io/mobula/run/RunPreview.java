@@ -63,20 +63,23 @@ record RunPreview(
     /** The lines of the answer. */
     List<String> answer(Decider.Setup setup) {
         if (setup.storage().isEmbedded()) return lines(setup);
-        try (Mobula withCode =
-                setup.storage().connectWithCode(code().classPath().saved())) {
-            return withCode.task()
-                    .name("dry run")
-                    .cpus(0)
-                    .maxRetries(0)
-                    .submit(this)
-                    .get();
+        try {
+            RunStorage storage = setup.storage();
+            String program = summary.program();
+            if (program.equals(storage.program()) || program.equals(storage.decider())) return askIn(setup.mobula());
+            try (Mobula withCode = storage.connectForDecider(code().classPath().saved(), program)) {
+                return askIn(withCode);
+            }
         } catch (CodeException | TaskFailedException failure) {
             throw new IllegalStateException(
                     "The dry run has failed: %s. If the nodes run an earlier release of Mobula, upgrade them first"
                             .formatted(failure instanceof TaskFailedException ? failure.getCause() : failure),
                     failure);
         }
+    }
+
+    private List<String> askIn(Mobula session) {
+        return session.task().name("dry run").cpus(0).maxRetries(0).submit(this).get();
     }
 
     @Override

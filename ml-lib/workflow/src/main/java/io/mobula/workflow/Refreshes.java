@@ -207,7 +207,8 @@ public final class Refreshes {
                 throw new WorkflowException(
                         WorkflowException.Code.ASSET_UNKNOWN,
                         PrintableText.of(
-                                "There is no version of " + request + " to accept. `mobula assets` lists the assets"));
+                                "There is no version of " + request
+                                        + " to accept. Name an asset or a registered workflow. `mobula assets` lists the assets"));
             return new Acceptance(reader, new ReadCheck(client.storage()))
                     .accept(addresses).stream().map(AssetAddress::describe).toList();
         });

@@ -38,9 +38,11 @@ class AssetFingerprintsTest extends OneSession {
         workflows.start(priced(asset, 1, 1, 1), null).result();
         assertEquals(List.of(), reasonsWith(priced(asset.maxAge(Duration.ofDays(9)), 1, 1, 2)));
         assertEquals(
-                List.of("rate: its code, settings or variables have changed"), reasonsWith(priced(asset, 2, 1, 1)));
+                List.of("rate: its code, files, settings or variables have changed"),
+                reasonsWith(priced(asset, 2, 1, 1)));
         assertEquals(
-                List.of("price: its code, settings or variables have changed"), reasonsWith(priced(asset, 1, 2, 1)));
+                List.of("price: its code, files, settings or variables have changed"),
+                reasonsWith(priced(asset, 1, 2, 1)));
     }
 
     @Test
@@ -49,7 +51,8 @@ class AssetFingerprintsTest extends OneSession {
         workflows.start(priced(asset, 1, 1, 1), null).result();
         assertEquals(List.of(), reasonsWith(priced(asset, 1, 2, 1)));
         assertEquals(
-                List.of("rate: its code, settings or variables have changed"), reasonsWith(priced(asset, 2, 1, 1)));
+                List.of("rate: its code, files, settings or variables have changed"),
+                reasonsWith(priced(asset, 2, 1, 1)));
     }
 
     @Test

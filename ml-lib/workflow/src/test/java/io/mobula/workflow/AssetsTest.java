@@ -358,7 +358,7 @@ class AssetsTest {
         workflows.register(Workflow.define(
                 "etl", Void.class, (w, _) -> w.task("fit").produces("model").run(() -> "other")));
         assertEquals(
-                "model CODE_CHANGED etl, model STEP_CHANGED fit: its code, settings or variables have changed, said CODE_CHANGED echo, said STEP_CHANGED say: its code, settings or variables have changed",
+                "model CODE_CHANGED etl, model STEP_CHANGED fit: its code, files, settings or variables have changed, said CODE_CHANGED echo, said STEP_CHANGED say: its code, files, settings or variables have changed",
                 stale());
     }
 

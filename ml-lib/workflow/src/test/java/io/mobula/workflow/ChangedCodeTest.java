@@ -236,14 +236,14 @@ class ChangedCodeTest {
     @Test
     void aRetryAcceptsTheChangedCodeThatItFindsAndNoLaterChange() throws Exception {
         leaveWaiting(command("a"), "go");
-        Run<Integer> run = assertStops(command("b"), "say", "its code, settings or variables have changed");
+        Run<Integer> run = assertStops(command("b"), "say", "its code, files, settings or variables have changed");
         run.retry();
         Trace.awaitStep(run, "go", State.WAITING);
         restart();
         assertEquals(
                 Verdict.COMPATIBLE,
                 Workflows.on(mobula).compare(command("b"), "job-1").verdict());
-        assertStops(command("c"), "say", "its code, settings or variables have changed");
+        assertStops(command("c"), "say", "its code, files, settings or variables have changed");
     }
 
     @Test

@@ -51,7 +51,7 @@ class FingerprintTest {
                 List.of(
                         "- a",
                         "+ b",
-                        "~ load: its code, settings or variables have changed",
+                        "~ load: its code, files, settings or variables have changed",
                         "~ load: file load.sh has changed",
                         "~ load: timeout 5m -> 10m"),
                 job("b", "new", 10).fingerprint().changesFrom(job("a", "old", 5).fingerprint()));

@@ -79,7 +79,7 @@ class WorkflowVersionsTest {
         workflows.register(dividing("job", 2).owners("ops"), "billing");
         assertEquals("billing", api.get(JOB).ok().get("source").asString());
         assertEquals(
-                "[\"~ divide: its code, settings or variables have changed\",\"~ the owners: [] -> [ops]\"]",
+                "[\"~ divide: its code, files, settings or variables have changed\",\"~ the owners: [] -> [ops]\"]",
                 api.get(JOB + "/diff?from=1&to=2").ok().get("changes").toString());
         assertEquals(List.of("divide"), values(JOB + "/versions/1/graph", "nodes", "name"));
         api.post(JOB + "/rollback", "{\"version\": 1}").ok();

@@ -140,12 +140,12 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
 
     private static String phrase(String name, Map<String, Fact> old, Map<String, Fact> now) {
         if (name.equals(BODY) && old.containsKey(name) && now.containsKey(name))
-            return "its code, settings or variables have changed";
+            return "its code, files, settings or variables have changed";
         return SettingText.key(name) + " " + change(name, old, now);
     }
 
     private static String change(String name, Map<String, Fact> old, Map<String, Fact> now) {
-        if (!now.containsKey(name)) return "is removed";
+        if (!now.containsKey(name)) return name.startsWith("file ") ? "is removed, or no longer used" : "is removed";
         String text = now.get(name).text;
         if (!old.containsKey(name)) return "is added" + (text.startsWith("#") ? "" : ": " + SettingText.of(text));
         String before = SettingText.of(old.get(name).text);

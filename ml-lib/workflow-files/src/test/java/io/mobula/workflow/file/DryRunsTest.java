@@ -105,9 +105,9 @@ class DryRunsTest extends FileTests {
         String edited = FIXED.replace("echo 1", "echo 2");
         assertAnswer("""
                 A retry of run job-1 would:
-                  load: keep its result, although its code, settings or variables have changed
+                  load: keep its result, although its code, files, settings or variables have changed
                   side: keep its result
-                  fit: run: it has failed; its code, settings or variables have changed
+                  fit: run: it has failed; its code, files, settings or variables have changed
                   mail: run if it is reached
                 """, () -> run(edited, "--retry", "job-1", "--dry-run").out());
         assertEquals(0, run(edited, "--retry", "job-1").exitCode());
@@ -186,7 +186,7 @@ class DryRunsTest extends FileTests {
         assertAnswer(
                 """
                 A new run of job would:
-                  fit: run: a new run runs every step; cache miss: its code, settings or variables have changed
+                  fit: run: a new run runs every step; cache miss: its code, files, settings or variables have changed
                 """, () -> run(other.replace("echo", "printf"), "--dry-run").out());
     }
 

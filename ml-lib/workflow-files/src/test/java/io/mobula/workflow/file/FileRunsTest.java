@@ -393,7 +393,7 @@ class FileRunsTest extends RunningFileTests {
                 "~ the text of w.yaml", command(this::mobula, "plan", file).out());
         write("w.yaml", text.replace("{value: \"hello", "{timeout: 5m, value: \"bye"));
         assertContains(
-                "  ~ a: its code, settings or variables have changed\n  ~ a: timeout is added: 5m\n",
+                "  ~ a: its code, files, settings or variables have changed\n  ~ a: timeout is added: 5m\n",
                 command(this::mobula, "plan", file).out());
         assertEquals(first, registered.find("job").orElseThrow());
         String id = registered.start("job", "null", Optional.empty()).id();

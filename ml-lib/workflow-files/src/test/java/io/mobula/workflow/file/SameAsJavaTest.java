@@ -203,7 +203,7 @@ class SameAsJavaTest extends FileTests {
                 name: job
                 """).fingerprint().changesFrom(first));
         assertEquals(
-                List.of("~ check of the input has changed", "~ a: its code, settings or variables have changed"),
+                List.of("~ check of the input has changed", "~ a: its code, files, settings or variables have changed"),
                 load(file.replace("a: 1", "a: 3")).fingerprint().changesFrom(first));
         write("a.sh", "echo 2\n");
         assertNotEquals(first.hash(), load(file).fingerprint().hash());

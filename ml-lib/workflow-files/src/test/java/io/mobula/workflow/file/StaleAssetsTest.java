@@ -86,8 +86,9 @@ class StaleAssetsTest extends FileTests {
 
         String applied = apply(RATE.replace("default: 1", "default: 2").replace("env: {", "env: {X: 1, "));
 
-        List<String> words = List.of("price: its code, settings or variables have changed", "input rate has changed");
-        assertContains("~ price: its code, settings or variables have changed", applied);
+        List<String> words =
+                List.of("price: its code, files, settings or variables have changed", "input rate has changed");
+        assertContains("~ price: its code, files, settings or variables have changed", applied);
         assertContains(String.join("; ", words), applied);
         assertEquals(words, reasons("prices").subList(1, 3));
         assertEquals(words, Refreshes.on(mobula).explain(prices).firstEntry().getValue());
@@ -107,7 +108,7 @@ class StaleAssetsTest extends FileTests {
 
         String applied = apply(file.replace("top: 3", "top: 4"));
 
-        String words = "report: its code, settings or variables have changed";
+        String words = "report: its code, files, settings or variables have changed";
         assertContains("! asset report becomes stale: " + words + "\n", applied);
         assertEquals(
                 List.of(words),
@@ -244,7 +245,7 @@ class StaleAssetsTest extends FileTests {
         apply(file);
         assertEquals(List.of("1"), refresh(prices));
         apply(file.replace("echo 1", "true; echo 1"));
-        assertEquals(List.of("rate: its code, settings or variables have changed"), reasons("prices"));
+        assertEquals(List.of("rate: its code, files, settings or variables have changed"), reasons("prices"));
         assertEquals(List.of(), refresh(prices));
         assertEquals(List.of(), reasons("prices"));
         assertEquals(List.of("1"), refresh(prices.force()));

@@ -1,5 +1,6 @@
 package io.mobula.workflow.cli;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
@@ -230,7 +231,8 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
 
     @Command(name = "refresh", description = "Make what is missing or stale of an asset and its inputs.")
     int refresh(
-            @Parameters(paramLabel = "NAME", description = "An asset, or a workflow for all its assets.") String name,
+            @Parameters(paramLabel = "NAME", description = "An asset, or a registered workflow for all its assets.")
+                    String name,
             @Option(names = "--from", paramLabel = "DATE", description = "The first day.") Optional<String> from,
             @Option(names = "--to", paramLabel = "DATE", description = "The last day.") Optional<String> to,
             @Option(names = "--partition", paramLabel = "KEY", description = "Only this partition.") @Nullable
@@ -251,18 +253,21 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
 
     @Command(name = "accept", description = "Mark a stale asset as fresh, without making it again.")
     void accept(
-            @Parameters(paramLabel = "NAME", description = "An asset, or a workflow for all its assets.") String name,
+            @Parameters(paramLabel = "NAME", description = "An asset, or a registered workflow for all its assets.")
+                    String name,
             @Option(names = "--from", paramLabel = "DATE", description = "The first day.") Optional<String> from,
             @Option(names = "--to", paramLabel = "DATE", description = "The last day.") Optional<String> to,
             @Option(names = "--partition", paramLabel = "KEY", description = "Only this partition.") @Nullable
                     List<String> keys) {
         var options = new RefreshOptions(from, to, keys, Optional.empty(), Optional.empty());
-        Refreshes refreshes = Refreshes.on(console.connect("assets"));
-        List<String> accepted = refreshes.accept(options.refresh(name));
+        Mobula mobula = console.connect("assets");
+        List<String> accepted = Refreshes.on(mobula).accept(options.refresh(name));
         if (!accepted.isEmpty()) console.terminal().recordChange("acceptAsset", name);
         console.print(
-                accepted.isEmpty() ? "Nothing was accepted." : "Accepted: " + ShortText.firstOf(accepted, 10) + ".");
-        assets().find(name).ifPresent(new AssetTables(console, Instant.now())::state);
+                accepted.isEmpty()
+                        ? "Nothing was accepted. An edit of code counts only after `mobula apply`."
+                        : "Accepted: " + ShortText.firstOf(accepted, 10) + ".");
+        Assets.on(mobula).find(name).ifPresent(new AssetTables(console, Instant.now())::state);
     }
 
     @Command(name = "refreshes", description = "List the refreshes, or show or cancel one.")
