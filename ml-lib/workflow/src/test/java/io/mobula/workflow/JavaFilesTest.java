@@ -118,6 +118,19 @@ class JavaFilesTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileCountsBesideANamedOneOfItsType() throws IOException {
+        String train = Files.writeString(FOLDER.resolve("train.tab"), "").toString();
+        assertDependsOn(
+                "test.tab",
+                Workflow.durable(
+                        "w",
+                        Integer.class,
+                        (w, _) ->
+                                w.task("read").cache(DAY).run(() -> stamped(Path.of(train.replace("train", "test"))))));
+    }
+
+    @Test
     void aFileThatAppearsIsAChange() throws IOException {
         Files.deleteIfExists(FOLDER.resolve("ready.flag"));
         Workflow<Integer, Boolean> workflow = Workflow.durable(

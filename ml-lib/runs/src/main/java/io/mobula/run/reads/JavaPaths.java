@@ -56,7 +56,13 @@ public final class JavaPaths {
                     .filter(JavaTexts::mayBePartOfPath)
                     .forEach(this::add);
         }
-        texts.inValues().forEach(this::add);
+        for (String text : texts.inValues()) {
+            add(text);
+            // It may be the beginning of computed names, such as data/part-.
+            var file = new File(text);
+            if (!PathTexts.isFileName(text) && !file.exists() && file.getParent() != null)
+                addFolder(file.getParentFile());
+        }
         for (String text : texts.written())
             if (!new File(text).exists()) PathTexts.parse(text).ifPresent(missing::add);
         join();
@@ -133,12 +139,20 @@ public final class JavaPaths {
         name(file, file.isFile() || text.contains("/") || texts.written().contains(text) ? likely : possible);
     }
 
+    private void addFolder(File folder) {
+        if (!ONLY_DOTS.matcher(folder.getPath()).matches() && folder.isDirectory()) name(folder, possible);
+    }
+
     /** Names what exists of each folder with each text. */
     private void join() {
         List<String> names =
                 pieces.stream().filter(ONLY_DOTS.asMatchPredicate().negate()).toList();
-        var folders = new ArrayList<>(
-                names.stream().map(File::new).filter(File::isDirectory).toList());
+        var folders =
+                new ArrayList<>(Stream.concat(names.stream(), pieces.stream().filter(piece -> piece.startsWith("..")))
+                        .distinct()
+                        .map(File::new)
+                        .filter(File::isDirectory)
+                        .toList());
         for (int i = 0; i < Math.min(folders.size(), MAX_FOLDERS); i++)
             for (String piece : names) {
                 var inner = new File(folders.get(i), piece);

@@ -87,8 +87,15 @@ public final class WorkWatch implements AutoCloseable {
     /** @param hasReturned false if the user's code has thrown or was stopped, or if other ranks may still write */
     public void end(boolean hasReturned) {
         StepReads reads = look();
-        if (!reads.reads().equals(told.reads())
-                || (hasReturned && !reads.inputs().isEmpty())) tell(reads, hasReturned);
+        // Another task may write such a file, so it is never confirmed.
+        var sure = new StepReads(
+                reads.reads().stream()
+                        .filter(read -> !read.isInput() || !updated.contains(read.path()))
+                        .toList(),
+                List.of());
+        boolean confirms = hasReturned && !sure.inputs().isEmpty();
+        if (!reads.reads().equals(told.reads()) && !(confirms && sure.equals(reads))) tell(reads, false);
+        if (confirms) tell(sure, true);
         if (hasReturned) noteResultFolders(reads);
     }
 
@@ -107,10 +114,7 @@ public final class WorkWatch implements AutoCloseable {
     }
 
     private boolean isData(StepReads.Read read) {
-        return read.isInput()
-                && read.kind() != Kind.UNOPENED
-                && !read.digest().isEmpty()
-                && !updated.contains(read.path());
+        return read.isInput() && read.kind() != Kind.UNOPENED && !read.digest().isEmpty();
     }
 
     private void tell(StepReads reads, boolean isFinal) {
