@@ -154,7 +154,7 @@ class NamedFilesTest extends FileTests {
     @Test
     void aFolderThatIsTooLargeToWatchIsReported() throws IOException {
         Files.createDirectory(folder.resolve("in"));
-        for (int i = 0; i < 10_001; i++) write("in/" + i, "");
+        for (int i = 0; i < 20_001; i++) write("in/" + i, "");
         assertContains(
                 "more files than Mobula can record",
                 cached("shell: test -d DATA/in").err());
