@@ -26,7 +26,7 @@ final class ChildProcess implements AutoCloseable {
     private static final List<String> COMMAND_FLAGS = JvmCommand.small().flags();
 
     /** Time that a whole program may take. */
-    private static final Duration RUN_LIMIT = Duration.ofMinutes(5);
+    private static final Duration RUN_LIMIT = Duration.ofMinutes(20);
 
     private static final Pattern SETTINGS_OF_SYSTEMS =
             Pattern.compile("(MOBULA_|HZ_|IGNITE_|RAY_|DAFT_|TEMPORAL_|DBOS|PG|OTEL_).*|(?i).*_proxy");

@@ -122,9 +122,13 @@ record ProgramSystem(
                         folders.programs().resolve("whole/commands.yaml").toString(),
                         "{\"items\": " + IntStream.range(0, size).boxed().toList() + "}");
             case LIST_RUNS -> List.of("runs");
-            case MONTE_CARLO -> List.of("MobulaTasks", program.word(), count);
-            case PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER ->
-                throw new IllegalArgumentException(program + " is written in Python");
+            case MONTE_CARLO, LARGE_MONTE_CARLO -> List.of("MobulaTasks", program.word(), count);
+            case PARAMETER_SERVER,
+                    XGBOOST_TASKS,
+                    XGBOOST_TUNER,
+                    LARGE_PARAMETER_SERVER,
+                    LARGE_XGBOOST_TASKS,
+                    LARGE_XGBOOST_TUNER -> throw new IllegalArgumentException(program + " is written in Python");
         };
     }
 

@@ -1,9 +1,7 @@
 package io.mobula.bench;
 
+import static io.mobula.bench.WholeProgram.LARGE_MONTE_CARLO;
 import static io.mobula.bench.WholeProgram.MONTE_CARLO;
-import static io.mobula.bench.WholeProgram.PARAMETER_SERVER;
-import static io.mobula.bench.WholeProgram.XGBOOST_TASKS;
-import static io.mobula.bench.WholeProgram.XGBOOST_TUNER;
 
 import io.mobula.bench.Bench.Measurement;
 import io.mobula.bench.ProgramSystem.Launcher;
@@ -21,11 +19,14 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     static final String PREFIX = "real";
     static final List<Benchmark> ALL = WholeProgram.benchmarksOf(WholeProgram.REAL);
 
-    private static final List<WholeProgram> IN_PYTHON = List.of(PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER);
+    private static final List<WholeProgram> IN_JAVA = List.of(MONTE_CARLO, LARGE_MONTE_CARLO);
+    private static final List<WholeProgram> IN_PYTHON = WholeProgram.REAL.stream()
+            .filter(program -> !IN_JAVA.contains(program))
+            .toList();
 
     /** The programs for which this is the best peer in their language. */
     static List<WholeProgram> of(Peer peer) {
-        if (peer == Peer.IGNITE) return List.of(MONTE_CARLO);
+        if (peer == Peer.IGNITE) return IN_JAVA;
         return peer == Peer.RAY ? IN_PYTHON : List.of();
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,10 +24,14 @@ enum WholeProgram {
     MONTE_CARLO("Monte Carlo, in Java", "monte-carlo", 600),
     PARAMETER_SERVER("parameter server, in Python", "parameter-server", 50),
     XGBOOST_TASKS("XGBoost sweep by tasks, in Python", "xgboost-tasks", 30),
-    XGBOOST_TUNER("XGBoost sweep by the tuner, in Python", "xgboost-tuner", 30);
+    XGBOOST_TUNER("XGBoost sweep by the tuner, in Python", "xgboost-tuner", 30),
+    LARGE_MONTE_CARLO("large Monte Carlo, in Java", "monte-carlo", 22_000),
+    LARGE_PARAMETER_SERVER("large parameter server, in Python", "parameter-server", 3_000),
+    LARGE_XGBOOST_TASKS("large XGBoost sweep by tasks, in Python", "xgboost-tasks", 2_400),
+    LARGE_XGBOOST_TUNER("large XGBoost sweep by the tuner, in Python", "xgboost-tuner", 2_400);
 
     /** The programs that stand in the table of {@link RealPrograms}. */
-    static final List<WholeProgram> REAL = List.of(MONTE_CARLO, PARAMETER_SERVER, XGBOOST_TASKS, XGBOOST_TUNER);
+    static final List<WholeProgram> REAL = List.copyOf(EnumSet.range(MONTE_CARLO, LARGE_XGBOOST_TUNER));
 
     /** The programs that use more than tasks and actors. */
     static final List<WholeProgram> OF_LIBRARIES = List.of(SWEEP, MAP, CHAIN, DEPLOYMENT, COMMANDS, LIST_RUNS);

@@ -29,10 +29,7 @@ public final class CommonWork {
         var nodes = new ArrayList<>(List.of(arguments));
         boolean libraries = nodes.remove("--libraries");
         try (Mobula mobula = Mobula.connect()) {
-            for (String node : nodes) {
-                runTasks(mobula, mobula.task().onNode(node));
-                callActor(mobula, mobula.actor().onNode(node).start(AtomicLong::new));
-            }
+            for (String node : nodes) runOn(mobula, node);
             if (libraries) LibraryWork.run(mobula);
         }
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
@@ -40,6 +37,11 @@ public final class CommonWork {
             callActor(mobula, mobula.actor().start(AtomicLong::new));
             if (libraries) LibraryWork.run(mobula);
         }
+    }
+
+    static void runOn(Mobula mobula, String node) {
+        runTasks(mobula, mobula.task().onNode(node));
+        callActor(mobula, mobula.actor().onNode(node).start(AtomicLong::new));
     }
 
     private static void runTasks(Mobula mobula, TaskBuilder tasks) {

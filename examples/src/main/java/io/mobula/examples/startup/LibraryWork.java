@@ -57,7 +57,7 @@ final class LibraryWork {
     });
 
     private static final Workflow<Config, Double> FIT = Workflow.durable("fit", Config.class, (w, config) -> {
-        double rate = w.task("tune", () -> tune(Mobula.current()));
+        double rate = w.task("tune", () -> tune(Mobula.current(), "rate"));
         return w.task("train", () -> train(Mobula.current(), rate + config.rate()));
     });
 
@@ -93,14 +93,14 @@ final class LibraryWork {
         var _ = chain.result();
     }
 
-    private static double tune(Mobula mobula) {
+    static double tune(Mobula mobula, String name) {
         return Tuner.over(SearchSpace.of(Config.class))
                 .minimize(Epoch::loss)
                 .trials(TRIALS)
                 .scheduler(Scheduler.asha(EPOCHS))
                 .resume()
                 .display(Display.NONE)
-                .fit(mobula, "rate", (config, trial) -> {
+                .fit(mobula, name, (config, trial) -> {
                     double[] state = trial.checkpoint(double[].class).orElseGet(() -> new double[1]);
                     while (trial.iteration() < EPOCHS) trial.report(new Epoch(config.rate()), state);
                 })
