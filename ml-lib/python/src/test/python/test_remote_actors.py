@@ -67,6 +67,17 @@ def test_large_arguments_and_results():
     assert np.array_equal(get(Keeper.remote(array).add.remote(array)), [array, array])
 
 
+def test_large_results_stay_whole_when_other_calls_are_cancelled():
+    keeper, size, kept = Keeper.remote(), 2_000_000, {}
+    for number in range(20):
+        kept[number] = keeper.call.remote(np.full, size, number)
+        cancelled = keeper.call.remote(np.full, size, -1)
+        mobula.wait([kept[number]])
+        mobula.cancel(cancelled)
+        if old := kept.pop(number - 2, None):
+            assert (get(old) == number - 2).all()
+
+
 def test_a_constructor_can_await():
     @remote
     class Loaded:

@@ -194,10 +194,9 @@ class ProgramCalls:
     def _returned(self, call: Call, result: Any) -> End:
         if call.form is not None:
             return call.result_for_java(result)
-        if call.results == 1:  # only the thread of a function waits for certain until its result is written
-            result_of = call.number if call.name is None else None
+        if call.results == 1:
             own_nanos = time.monotonic_ns() - call.begin_nanos
-            return Returned(call.number, [pack(result, "The result").value(call.connection, result_of)], own_nanos)
+            return Returned(call.number, [pack(result, "The result").value(call.connection, call.number)], own_nanos)
         sent: list[Value] = []
         for value in result if call.results else ():
             if len(sent) == call.results:

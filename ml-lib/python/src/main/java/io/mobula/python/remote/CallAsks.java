@@ -9,14 +9,25 @@ import io.mobula.python.values.Received;
 import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The Java side of one call of a remote function or a method.
  *
  * @param actor the context of this very call, by which it can end its actor. Empty for a function and for a key
+ * @param hasResultPlace set once Python may write into the stored result, which ends with the task
  */
-record CallAsks(Peer peer, Optional<Emitter<? super Pickled>> stream, Optional<ActorContext> actor) implements Asks {
+record CallAsks(
+        Peer peer,
+        Optional<Emitter<? super Pickled>> stream,
+        Optional<ActorContext> actor,
+        AtomicBoolean hasResultPlace)
+        implements Asks {
+
+    CallAsks(Peer peer, Optional<Emitter<? super Pickled>> stream, Optional<ActorContext> actor) {
+        this(peer, stream, actor, new AtomicBoolean());
+    }
 
     /** Only a key asks in its turn. Its questions then count as those of its call. */
     @Override
@@ -39,7 +50,11 @@ record CallAsks(Peer peer, Optional<Emitter<? super Pickled>> stream, Optional<A
 
     @Override
     public Optional<MemorySegment> resultPlace(long sizeBytes, String type) {
-        return peer.held.store().reserveResult(FunctionCall.class, Pickled.withoutRefs(MemorySegment.NULL), sizeBytes);
+        Class<?> body = actor.isPresent() ? MethodCall.class : FunctionCall.class;
+        Optional<MemorySegment> place =
+                peer.held.store().reserveResult(body, Pickled.withoutRefs(MemorySegment.NULL), sizeBytes);
+        if (place.isPresent()) hasResultPlace.set(true);
+        return place;
     }
 
     @Override

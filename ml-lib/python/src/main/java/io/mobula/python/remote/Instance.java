@@ -57,15 +57,23 @@ record Instance(PythonWorker worker, Optional<Message.Key> key) implements Actor
                 asks);
     }
 
-    Asks asks(Optional<Emitter<? super Pickled>> stream) {
+    CallAsks asks(Optional<Emitter<? super Pickled>> stream) {
         return new CallAsks(
                 worker.peer(), stream, key.isEmpty() ? Optional.of(ActorContext.current()) : Optional.empty());
     }
 
     List<Pickled> call(MethodCall method, Optional<Emitter<? super Pickled>> stream) throws InterruptedException {
-        OpenCall call = start(method, asks(stream));
+        CallAsks asks = asks(stream);
+        OpenCall call = start(method, asks);
         Providers.get().afterResult(call::releaseResult);
-        return Pickled.of(await(call));
+        try {
+            return Pickled.of(await(call));
+        } finally {
+            // The place is freed with the task, so Python must have stopped writing there. Its method has returned.
+            if (asks.hasResultPlace().get()) {
+                var _ = call.later().handle((_, _) -> true).join();
+            }
+        }
     }
 
     @Override
