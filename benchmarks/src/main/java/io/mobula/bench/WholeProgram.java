@@ -27,8 +27,8 @@ enum WholeProgram {
     XGBOOST_TUNER("XGBoost sweep by the tuner, in Python", "xgboost-tuner", 30),
     LARGE_MONTE_CARLO("large Monte Carlo, in Java", "monte-carlo", 22_000),
     LARGE_PARAMETER_SERVER("large parameter server, in Python", "parameter-server", 3_000),
-    LARGE_XGBOOST_TASKS("large XGBoost sweep by tasks, in Python", "xgboost-tasks", 2_400),
-    LARGE_XGBOOST_TUNER("large XGBoost sweep by the tuner, in Python", "xgboost-tuner", 2_400);
+    LARGE_XGBOOST_TASKS("large XGBoost sweep by tasks, in Python", "xgboost-tasks", 4_500),
+    LARGE_XGBOOST_TUNER("large XGBoost sweep by the tuner, in Python", "xgboost-tuner", 4_500);
 
     /** The programs that stand in the table of {@link RealPrograms}. */
     static final List<WholeProgram> REAL = List.copyOf(EnumSet.range(MONTE_CARLO, LARGE_XGBOOST_TUNER));
