@@ -28,6 +28,7 @@ class JavaFilesTest {
     private static final Cache DAY = Cache.forTime(Duration.ofDays(1));
     private static final Path FOLDER = Path.of("target", "java-files");
     /** No text of a step names the folder, because the name is computed. */
+    @SuppressWarnings("UnnecessaryLambda") // the analysis would follow a call of a method
     private static final UnaryOperator<String> REVERSED =
             text -> new StringBuilder(text).reverse().toString();
 

@@ -26,9 +26,13 @@ class ChainsProcessIT {
                 Mobula mobula = cluster.connect()) {
             for (String victim : NODES) {
                 List<Long> pids = mobula.getAll(NODES.stream()
-                        .map(node -> mobula.task().onNode(node).<Long>submit(() -> ProcessHandle.current().pid()))
+                        .map(node -> mobula.task()
+                                .onNode(node)
+                                .<Long>submit(() -> ProcessHandle.current().pid()))
                         .toList());
-                long[] numbers = new SplittableRandom(NODES.indexOf(victim)).longs(NUMBERS).toArray();
+                long[] numbers = new SplittableRandom(NODES.indexOf(victim))
+                        .longs(NUMBERS)
+                        .toArray();
                 ObjectRef<long[]> value = mobula.put(numbers);
                 long sentBytes = mobula.cluster().traffic().sentBytes();
 
