@@ -140,7 +140,7 @@ class BackfillRangesTest {
         String id = add("\"us\"", only);
         assertTrue(work(id).note().contains("waits for the end of run waits-1"));
         assertEquals("eu", finish("waits-1"));
-        assertEquals(List.of("waits-2"), awaitRunning(id));
+        assertEquals(List.of("waits-2"), work(id).running());
         assertEquals("us", finish("waits-2"));
         assertEquals(1, work(id).succeeded());
     }
@@ -148,20 +148,13 @@ class BackfillRangesTest {
     @Test
     void newCodeRunsAfterTheRunThatIsUnderWay() {
         work(add("null", Backfill.Only.ALL));
-        rig.workflows.register(WAITS_IN);
+        rig.workflows.register(Workflow.durable("waits", Void.class, (w, _) -> !w.signal(TriggerRig.GO)));
         assertEquals(
                 List.of("waits-1"), work(add("null", Backfill.Only.MISSING)).running());
         String id = add("null", Backfill.Only.ALL);
         assertEquals(List.of(), work(id).running());
         finish("waits-1");
-        assertEquals(List.of("waits-2"), awaitRunning(id));
-    }
-
-    /** One turn may come too early to see the end of the run before. */
-    private List<String> awaitRunning(String id) {
-        List<String> running = work(id).running();
-        while (running.isEmpty() && !Thread.currentThread().isInterrupted()) running = work(id).running();
-        return running;
+        assertEquals(List.of("waits-2"), work(id).running());
     }
 
     private Object finish(String id) {
