@@ -179,7 +179,10 @@ class _Actor:
 
 
 class ActorHandle(Constant):
-    """Its attributes are the actor's methods. The actor ends with its last handle, unless it is detached."""
+    """Its attributes are the actor's methods. The actor ends with its last handle, unless it is detached.
+
+    Each handle also has Ray's `__ray_ready__`, `__ray_call__` and `__ray_terminate__`.
+    """
 
     def __init__(self, actor: _Actor) -> None:
         self._mobula = actor

@@ -24,7 +24,10 @@ def remote(target: Callable[..., Any], /, **given: Any) -> RemoteFunction: ...
 @overload
 def remote(**given: Any) -> Callable[[Any], Any]: ...
 def remote(target: Any = None, /, **given: Any) -> Any:
-    """Makes a function a remote function, and a class an actor class. Write `@remote` or `@remote(num_cpus=2)`."""
+    """Makes a function a remote function, and a class an actor class. Write `@remote` or `@remote(num_cpus=2)`.
+
+    As in Ray, the attribute `__ray_invocation_decorator__` of a function or method wraps its `.remote` in the caller.
+    """
     if target is None:
         return lambda decorated: remote(decorated, **given)
     if isinstance(target, RemoteFunction | ActorClass):

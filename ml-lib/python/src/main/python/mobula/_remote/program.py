@@ -60,7 +60,15 @@ def init(
     The address is `host:port`, `local` for an embedded node, or `auto` to insist on a cluster. Its default is
     `MOBULA_ADDRESS`, or else the cluster that runs from the Mobula folder. The options include `namespace` and
     `runtime_env`, and for an embedded node `num_cpus`, `num_gpus`, `resources` and `object_store_memory`. As a context
-    manager, the result calls `shutdown`.
+    manager, the result calls `shutdown`. Its item `"address"` is the cluster's address, or `"local"`.
+
+    These options of Ray work too:
+
+    - `ignore_reinit_error=True` lets a second `init` do nothing.
+    - `logging_level` above `WARNING` hides Mobula's warnings.
+    - `local_mode=True` runs embedded. Tasks still have processes of their own.
+    - `job_config` is a `mobula.job_config.JobConfig` with `ray_namespace`, `runtime_env`, `code_search_path` or
+      `default_actor_lifetime`.
     """
     given = _checked(given)
     if given.pop("local_mode", False):
