@@ -87,9 +87,12 @@ public final class KeyOptions {
     /**
      * Converts a stored state that does not fit the classes of this version. {@link Restorable#restore} gets the result.
      *
+     * <p>A state cannot be migrated if it has a handle, a lambda, a cycle, or an object that only Java serialization
+     * reads, such as {@code Date}.
+     *
      * @param migration gets the state as plain data: a {@code Map} of field names for each object, a {@code List} for each
-     *     collection or array, numbers and booleans, and a {@code String} for each text, enum constant or date. It must have
-     *     no side effects, because {@code define} tries it too
+     *     collection or array, numbers and booleans, and a {@code String} for each text, enum constant, value of
+     *     {@code java.time} or plain key of a map. It must have no side effects, because {@code define} tries it too
      */
     public KeyOptions migrateState(Fn<Object, ?> migration) {
         return with(next -> next.migration = Optional.of(migration));
