@@ -141,6 +141,7 @@ public final class Trainer {
      * <p>A failure of the system, such as a dead node, always allows a restart. An exception of the loop allows one if
      * the policy names no exceptions, or if {@link Retry#on} names this one. Both kinds count towards {@code times}.
      * An {@code OutOfMemoryError} allows one only if the policy names exactly that class.
+     * A {@code CheckpointException} never does, and other exceptions can refuse a restart with {@link RestartAdvice}.
      * {@code atMost} counts from the call of {@code fit}.
      */
     public Trainer retry(Retry policy) {

@@ -93,6 +93,7 @@ public final class Checkpoints {
     /**
      * Also keeps the checkpoints with the highest values of this metric. Each rank's value counts with the rows that it
      * has read from a data set. With several data sets, a checkpoint is better only if it is so with the rows of each. In a loop without a data set, a checkpoint is better only if all ranks agree.
+     * Up to 10 checkpoints that are undecided in this way are kept.
      */
     public <M> Checkpoints keepHighest(int count, Class<M> metrics, ToDoubleFunction<? super M> value) {
         return ranked(count, Retention.Goal.HIGHEST, new Metric<M>(metrics, value));
