@@ -29,6 +29,9 @@ import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
  * <p>The store holds no credentials. Each process that uses it finds its own: by default as the AWS SDK does, in
  * environment variables, a profile or the role of its machine.
  *
+ * <p>A request that fails in the network or at the server is sent up to four times; {@code AWS_MAX_ATTEMPTS} changes
+ * that. Uploads have a checksum, so the bucket may use Object Lock.
+ *
  * <p>Cost: saving needs room for one copy of the artifact in {@code java.io.tmpdir}, because the hash names the object.
  *
  * <p>Thread safety: immutable.

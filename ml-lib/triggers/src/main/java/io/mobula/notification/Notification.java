@@ -35,7 +35,13 @@ public final class Notification {
         FAILED,
         /** A step waits for a signal. Each wait has the event once. */
         WAITING,
-        /** The run takes much longer than usual, or longer than {@link #slowAfter}. Each run has the event once. */
+        /**
+         * The run takes much longer than usual, or longer than {@link #slowAfter}. Each run has the event once.
+         *
+         * <p>The usual time comes from the latest 20 successful runs of the workflow, and needs at least 5. A run is
+         * slow when its time exceeds all three of these limits: twice their median time, that median plus one minute,
+         * and the time within which nine in ten of them have finished.
+         */
         SLOW,
         SUCCEEDED,
         /** An attempt of a task or a block has failed, and another will follow. Each such attempt has the event once. */

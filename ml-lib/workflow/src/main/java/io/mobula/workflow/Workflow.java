@@ -205,7 +205,13 @@ public final class Workflow<I extends @Nullable Object, O extends @Nullable Obje
                 .toList();
     }
 
-    /** Identifies this version of the workflow. For plain code it covers the function and what that captures. */
+    /**
+     * Identifies this version of the workflow. For plain code it covers the function and what that captures.
+     *
+     * <p>For a workflow file it covers the steps with their policies, scripts and expressions, and the types and
+     * defaults of inputs. It ignores comments, layout, the order of keys, the workflow's name, notifications and
+     * triggers. The zone of the cron triggers counts if the file's dates use it.
+     */
     public Fingerprint fingerprint() {
         return program().fingerprint();
     }
