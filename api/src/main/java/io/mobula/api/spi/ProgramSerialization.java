@@ -35,8 +35,10 @@ public final class ProgramSerialization {
         Class<?> element = type;
         while (element.isArray()) element = element.getComponentType();
         return element.isPrimitive()
-                || Objects.equals(element.getClassLoader(), loader)
-                || element.getModule() == Object.class.getModule();
+                || element.getModule() == Object.class.getModule()
+                || (element.getClassLoader() != null
+                        && Objects.equals(
+                                ThisProgram.loaderFor(element.getClassLoader()), ThisProgram.loaderFor(loader)));
     }
 
     /** Deserializes only classes of the user's class loader and of {@code java.base}. */

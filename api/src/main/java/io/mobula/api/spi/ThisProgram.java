@@ -24,7 +24,14 @@ public final class ThisProgram {
     /** A system property: a folder that a library's work needs. It travels if it is set before the program connects. */
     public static final String NEEDED_FOLDER = "io.mobula.program.folder";
 
+    /** A class loader that serves one program after another. Its classes count as classes of the running program. */
+    public interface LastingLoader {
+        ClassLoader programLoader();
+    }
+
     private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
+
+    private static final Deque<Runnable> RESETS_OF_ALL = new ConcurrentLinkedDeque<>();
 
     private static volatile @Nullable WarmRun current;
 
@@ -40,7 +47,12 @@ public final class ThisProgram {
                 Objects.requireNonNullElse(Thread.currentThread().getContextClassLoader(), library.getClassLoader());
         if (!loader.equals(ClassLoader.getSystemClassLoader())) return loader;
         WarmRun run = current;
-        return run == null ? library.getClassLoader() : run.loader;
+        return run == null || run.loader.equals(loader) ? library.getClassLoader() : run.loader;
+    }
+
+    /** The running program's loader in place of a {@link LastingLoader}, and any other loader as it is. */
+    public static ClassLoader loaderFor(ClassLoader loader) {
+        return loader instanceof LastingLoader lasting ? lasting.programLoader() : loader;
     }
 
     /** The terminal's device. Empty unless both standard input and standard output are a terminal. */
@@ -50,10 +62,15 @@ public final class ThisProgram {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).map(_ -> Path.of("/dev/tty"));
     }
 
-    /** Resets a static before the next program of a warm JVM. Does nothing in other JVMs. */
+    /** Resets a static before the next program of a warm JVM or a kept executor. Does nothing in other JVMs. */
     public static void resetAtEnd(Runnable reset) {
         WarmRun run = current;
         if (run != null) run.resets.push(reset);
+    }
+
+    /** Like {@link #resetAtEnd}, but also after each later program. For static initialisers. */
+    public static void resetAtEachEnd(Runnable reset) {
+        if (current != null) RESETS_OF_ALL.push(reset);
     }
 
     /** Sets a system property until the end of the program. */
@@ -63,12 +80,17 @@ public final class ThisProgram {
         resetAtEnd(before == null ? () -> System.clearProperty(name) : () -> System.setProperty(name, before));
     }
 
-    /** Begins a program in a warm JVM, and returns the action that ends it. */
+    /**
+     * Begins a program in a warm JVM or a kept executor, and returns the action that ends it.
+     *
+     * @param loader the system class loader if the program's threads have its loader as their context, as in an executor
+     */
     public static Runnable begin(ClassLoader loader, Optional<Path> terminal) {
         var resets = new ConcurrentLinkedDeque<Runnable>();
         current = new WarmRun(loader, terminal, resets);
         return () -> {
             current = null;
+            RESETS_OF_ALL.forEach(Runnable::run);
             resets.forEach(Runnable::run);
         };
     }

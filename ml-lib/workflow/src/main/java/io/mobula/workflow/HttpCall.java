@@ -195,6 +195,17 @@ public record HttpCall(String method, URI uri, Map<String, String> headers, Stri
         return send(encodedBody(), Map.of());
     }
 
+    /** A class of its own, because an executor is not kept after it has loaded a class that opens a client. */
+    private static final class Clients {
+        static HttpClient open(HttpRoute route) {
+            return HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .proxy(route.proxy())
+                    .connectTimeout(CONNECT_LIMIT)
+                    .build();
+        }
+    }
+
     private Answer send(Content sent, Map<String, String> secrets) throws IOException, InterruptedException {
         HttpRoute route = HttpRoute.of(uri);
         HttpRequest.Builder request = HttpRequest.newBuilder(route.uri()).method(method, publisher(sent));
@@ -213,11 +224,7 @@ public record HttpCall(String method, URI uri, Map<String, String> headers, Stri
         });
         HttpResponse<InputStream> answer;
         Content content;
-        try (HttpClient client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(route.proxy())
-                .connectTimeout(CONNECT_LIMIT)
-                .build()) {
+        try (HttpClient client = Clients.open(route)) {
             answer = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
             try (InputStream bytes = answer.body()) {
                 content = HttpBody.read(bytes, answer.headers().map());

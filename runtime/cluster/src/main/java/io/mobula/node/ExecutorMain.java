@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Sigterm;
@@ -116,12 +117,20 @@ public final class ExecutorMain {
                 Boolean.getBoolean(SPARE) && config.executor().keep().isPositive()
                         ? ExecutorReset.prepare(config)
                         : Optional.empty();
-        while (runJob() && reset.isPresent() && reset.get().run()) {
+        if (reset.isPresent()) runJobsInTurn(reset.get());
+        else runJob();
+    }
+
+    private void runJobsInTurn(ExecutorReset reset) throws InterruptedException {
+        while (true) {
+            Runnable resetLibraries = reset.beginJob();
+            if (!runJob() || !reset.run(resetLibraries)) return;
             heapShrink = ExecutorReset.shrinkHeapLater();
         }
     }
 
     /** Waits for a job, and runs it. Returns whether the node has released this process for another one. */
+    @CanIgnoreReturnValue
     private boolean runJob() throws InterruptedException {
         NodeDaemon daemon;
         try {

@@ -2,6 +2,8 @@ package io.mobula.node;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.ThisProgram;
+import io.mobula.code.LibraryLoaders;
 import io.mobula.config.MobulaConfig;
 import io.mobula.reuse.JvmState;
 import io.mobula.reuse.WatchedProperties;
@@ -17,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
 /** Returns this executor's JVM and folder to their state before its first job, where that is possible (ADR 136). */
-record ExecutorReset(JvmState jvm, SecretMask mask, ExecutorFolder folder, PrintStream toNode) {
+record ExecutorReset(
+        JvmState jvm, LibraryLoaders libraries, SecretMask mask, ExecutorFolder folder, PrintStream toNode) {
     /** The time in which the threads of an ended job may still finish. */
     static final Duration PATIENCE = Duration.ofMillis(300);
 
@@ -33,15 +36,23 @@ record ExecutorReset(JvmState jvm, SecretMask mask, ExecutorFolder folder, Print
             var folder = new ExecutorFolder(config.node().dataDir());
             JvmState jvm = JvmState.record();
             WatchedProperties.install();
-            return Optional.of(new ExecutorReset(jvm, SecretMask.ofProcess(), folder, System.out));
+            return Optional.of(
+                    new ExecutorReset(jvm, new LibraryLoaders(), SecretMask.ofProcess(), folder, System.out));
         } catch (IOException unknown) {
             LOG.debug("This process cannot be checked, so it runs only one job: {}", unknown.toString());
             return Optional.empty();
         }
     }
 
+    /** Prepares the libraries for the next job, and returns the action that resets them after it. */
+    Runnable beginJob() {
+        libraries.offerToNextJob();
+        return ThisProgram.begin(ClassLoader.getSystemClassLoader(), Optional.empty());
+    }
+
     /** Call it when the job's {@link NodeDaemon} is closed and unreachable. Tells the node the result, and returns false if the process must end. */
-    boolean run() {
+    boolean run(Runnable resetLibraries) {
+        resetLibraries.run();
         NodeCredentials.withdrawFromSteps();
         Optional<String> left = jvm.leftBehind(PATIENCE).or(this::clearFolder);
         // Not earlier, because a thread of the job could still have printed a secret.

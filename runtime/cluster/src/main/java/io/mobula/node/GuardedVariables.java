@@ -4,6 +4,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.code.JobLoader;
 import io.mobula.session.RunningTask;
 import java.util.AbstractMap;
@@ -47,7 +48,7 @@ final class GuardedVariables extends AbstractMap<String, String> {
 
     private void report(String name, boolean isAbsent) {
         List<Class<?>> callers = STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
-                .filter(type -> type.getClassLoader() instanceof JobLoader)
+                .filter(type -> ThisProgram.loaderFor(type.getClassLoader()) instanceof JobLoader)
                 .filter(type -> !type.getName().startsWith("io.mobula."))
                 .toList());
         if (callers.isEmpty()) return;

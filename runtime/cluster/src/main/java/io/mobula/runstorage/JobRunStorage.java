@@ -13,6 +13,7 @@ import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.api.spi.ValueOutline;
 import io.mobula.code.ClassPathScan;
@@ -170,7 +171,8 @@ abstract class JobRunStorage implements StateStorage {
     @Override
     public final List<Path> classPath(ClassLoader classes) {
         return classPaths.computeIfAbsent(
-                classes, _ -> classes instanceof JobLoader job ? job.paths() : ClassPathScan.ofThisJvm(classes));
+                ThisProgram.loaderFor(classes),
+                loader -> loader instanceof JobLoader job ? job.paths() : ClassPathScan.ofThisJvm(loader));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import io.mobula.api.spi.ReadWatch;
+import io.mobula.api.spi.ThisProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -35,8 +36,19 @@ public final class OpenedFiles implements ReadWatch {
     public static Optional<ReadWatch> watch(Collection<Path> folders) {
         if (!isPossible()) return Optional.empty();
         synchronized (WATCHERS) {
-            if (shared.isEmpty()) shared = Inotify.open();
+            if (shared.isEmpty()) {
+                shared = Inotify.open();
+                if (shared.isPresent()) ThisProgram.resetAtEnd(OpenedFiles::closeIfUnused);
+            }
             return shared.map(OpenedFiles::new).flatMap(watch -> watch.begin(folders));
+        }
+    }
+
+    private static void closeIfUnused() {
+        synchronized (WATCHERS) {
+            if (!WATCHERS.isEmpty()) return;
+            shared.ifPresent(Inotify::close);
+            shared = Optional.empty();
         }
     }
 

@@ -3,6 +3,7 @@ package io.mobula.folders;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.ProjectWatch;
+import io.mobula.api.spi.ThisProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -45,7 +46,8 @@ public final class ProjectUse implements ProjectWatch {
             if (!working.equals(workingFolder)
                     || project.filter(WatchedProject::isCurrent).isEmpty()) {
                 Path top = copy.isPresent() ? copy.get().folder() : ProgramRoot.of(Optional.empty(), working, working);
-                project.ifPresent(WatchedProject::close);
+                if (project.isPresent()) project.get().close();
+                else ThisProgram.resetAtEnd(ProjectUse::closeIfUnused);
                 project = WatchedProject.at(top);
                 workingFolder = working;
             }
@@ -57,6 +59,12 @@ public final class ProjectUse implements ProjectWatch {
         OPEN.add(use);
         if (OPEN.size() > 1) OPEN.forEach(each -> each.isShared = true);
         return Optional.of(use);
+    }
+
+    private static synchronized void closeIfUnused() {
+        if (!OPEN.isEmpty()) return;
+        project.ifPresent(WatchedProject::close);
+        project = Optional.empty();
     }
 
     private static void drain() {

@@ -1,6 +1,7 @@
 package io.mobula.code;
 
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,11 +11,14 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /**
@@ -25,6 +29,18 @@ sealed interface CodeEntry extends AutoCloseable permits CodeEntry.Folder, CodeE
     Optional<byte[]> read(String path) throws IOException;
 
     Optional<URL> url(String path);
+
+    /** The names of all files, with {@code /} between their folders. */
+    List<String> files() throws IOException;
+
+    /** The folders with classes, such as {@code com/acme/}. */
+    default Set<String> packageFolders() throws IOException {
+        var folders = new HashSet<String>();
+        for (String file : files())
+            if (file.endsWith(".class") && !file.equals("module-info.class"))
+                folders.add(file.substring(0, file.lastIndexOf('/') + 1));
+        return folders;
+    }
 
     /** The jar or folder. */
     Path path();
@@ -64,6 +80,15 @@ sealed interface CodeEntry extends AutoCloseable permits CodeEntry.Folder, CodeE
         @Override
         public Optional<URL> url(String name) {
             return file(name).map(file -> urlOf(file.toUri()));
+        }
+
+        @Override
+        public List<String> files() throws IOException {
+            try (Stream<Path> all = Files.walk(path)) {
+                return all.filter(Files::isRegularFile)
+                        .map(file -> path.relativize(file).toString().replace(File.separatorChar, '/'))
+                        .toList();
+            }
         }
 
         private Optional<Path> file(String name) {
@@ -117,6 +142,11 @@ sealed interface CodeEntry extends AutoCloseable permits CodeEntry.Folder, CodeE
             } catch (URISyntaxException | IOException notAName) {
                 return Optional.empty();
             }
+        }
+
+        @Override
+        public List<String> files() {
+            return jar.versionedStream().map(JarEntry::getName).toList();
         }
 
         @Override

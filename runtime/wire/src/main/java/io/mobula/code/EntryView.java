@@ -3,12 +3,19 @@ package io.mobula.code;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.jar.Manifest;
 
 /** Shows a part of an entry, or shows its files in another form. */
 sealed interface EntryView extends CodeEntry {
     CodeEntry whole();
+
+    /** Also the files that this view hides, and all by their original names. */
+    @Override
+    default List<String> files() throws IOException {
+        return whole().files();
+    }
 
     @Override
     default Path path() {

@@ -9,12 +9,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
-import java.security.ProtectionDomain;
-import java.security.cert.Certificate;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,25 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The order is that of the program's own JVM: JDK classes come from the JDK, all others from the first entry that
  * has them. The job sees no other classes of the process, so it gets its own versions of libraries, including logging.
+ * If it has the node's version of Mobula's libraries, their classes may come from a {@link LibraryLoader}.
  */
-public final class JobLoader extends ClassLoader implements Closeable {
+public final class JobLoader extends EntryLoader implements Closeable {
     static {
         registerAsParallelCapable();
     }
 
-    /**
-     * The log configuration for jobs that bring Logback without one: warnings to standard error. Logback's own default
-     * would log everything. A job with the runtime's jars configures the same in code, which is faster.
-     */
-    private static final String LOG_CONFIGURATION = "logback.xml";
-
-    /** The file name of that configuration. */
+    /** The log configuration for jobs that bring Logback without one. */
     public static final String QUIET_LOG = "job-logback.xml";
 
-    private record Part(CodeEntry entry, ProtectionDomain domain) {}
-
     private final String job;
-    private final List<Part> parts = new ArrayList<>();
+    private final LocalJars nodeJars;
     private final String whereLooked;
     private final List<Path> paths;
     private final @Nullable ReceivedSnippets snippets;
@@ -52,14 +40,16 @@ public final class JobLoader extends ClassLoader implements Closeable {
     /** A shutdown hook still loads classes after the job. The jars are then closed when this loader is collected. */
     private volatile boolean mayHaveHooks;
 
-    private JobLoader(String job, List<CodeEntry> entries, List<Shipped> code) throws IOException {
-        super("job " + job, JobParent.INSTANCE);
+    /** Chosen when the job first needs a class of Mobula's libraries. Both fields are guarded by {@link #parts}. */
+    private Optional<LibraryLoader> libraries = Optional.empty();
+
+    private boolean hasChosenLibraries;
+
+    private JobLoader(String job, List<CodeEntry> entries, List<Shipped> code, LocalJars nodeJars) throws IOException {
+        super("job " + job, entries);
         this.job = job;
+        this.nodeJars = nodeJars;
         JvmState.expectCollected(this, "the class loader of job " + job);
-        for (CodeEntry entry : entries) {
-            var source = new CodeSource(entry.location(), (Certificate[]) null);
-            parts.add(new Part(entry, new ProtectionDomain(source, null, this, null)));
-        }
         whereLooked = LoadFailures.listed(code.stream().map(Shipped::name).toList());
         paths = code.stream().flatMap(jar -> jar.path().stream()).toList();
         Optional<byte[]> shell =
@@ -104,7 +94,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
     static JobLoader open(String job, List<Shipped> code, Driver driver, LocalJars nodeJars) throws IOException {
         List<CodeEntry> entries = SuppliedLibraries.open(code, driver, nodeJars);
         try {
-            return new JobLoader(job, entries, code);
+            return new JobLoader(job, entries, code, nodeJars);
         } catch (IOException e) {
             for (CodeEntry opened : entries) opened.close();
             throw e;
@@ -119,11 +109,13 @@ public final class JobLoader extends ClassLoader implements Closeable {
             JvmState.inspect(name, bytes);
             return defineClass(name, bytes, 0, bytes.length);
         }
-        String path = name.replace('.', '/') + ".class";
+        String file = fileOf(name);
         try {
             for (Part part : parts) {
-                Optional<byte[]> bytes = part.entry.read(path);
-                if (bytes.isPresent()) return define(name, bytes.get(), part);
+                Optional<byte[]> bytes = part.entry().read(file);
+                if (bytes.isEmpty()) continue;
+                Optional<LibraryLoader> lasting = lastingLoaderOf(part);
+                return lasting.isPresent() ? lasting.get().loadForJob(name) : defineOwn(name, bytes.get(), part);
             }
         } catch (IOException | IllegalStateException unreadable) {
             throw LoadFailures.unreadable(job, name, unreadable);
@@ -131,53 +123,53 @@ public final class JobLoader extends ClassLoader implements Closeable {
         throw LoadFailures.notShipped(job, name, whereLooked);
     }
 
-    private Class<?> define(String name, byte[] bytes, Part part) throws IOException {
-        definePackageOf(name, part);
+    private Class<?> defineOwn(String name, byte[] bytes, Part part) throws IOException {
         JvmState.inspect(name, bytes);
         JvmState.definedForJob(name);
         if (!mayHaveHooks && PoolTexts.has(bytes, Set.of("addShutdownHook"))) mayHaveHooks = true;
-        byte[] checked = ExitCalls.refused(bytes);
         try {
-            return defineClass(name, checked, 0, checked.length, part.domain);
+            return define(name, bytes, part);
         } catch (UnsupportedClassVersionError tooNew) {
             throw LoadFailures.tooNew(job, ClassVersion.of(name, bytes), tooNew);
         }
     }
 
-    private void definePackageOf(String name, Part part) throws IOException {
-        int dot = name.lastIndexOf('.');
-        if (dot < 0) return;
-        String packageName = name.substring(0, dot);
-        if (getDefinedPackage(packageName) != null) return;
-        try {
-            PackageFacts.of(part.entry.manifest(), packageName).define(packageName, this::definePackage);
-        } catch (IllegalArgumentException definedMeanwhile) {
-            // Another thread has defined the package meanwhile; both would define it in the same way.
+    private Optional<LibraryLoader> lastingLoaderOf(Part part) throws IOException {
+        if (isOwn(part.entry()) || !LibraryLoaders.lasts(part.entry().path())) return Optional.empty();
+        synchronized (parts) {
+            if (!hasChosenLibraries) libraries = chooseLibraries();
+            hasChosenLibraries = true;
+            return libraries;
         }
+    }
+
+    private Optional<LibraryLoader> chooseLibraries() throws IOException {
+        var ofNode = new ArrayList<Path>();
+        var own = new ArrayList<CodeEntry>();
+        for (Part part : parts) {
+            if (snippets != null || part.entry() instanceof EntryView) return Optional.empty();
+            if (isOwn(part.entry())) own.add(part.entry());
+            else ofNode.add(part.entry().path());
+        }
+        Optional<LibraryLoader> chosen = LibraryLoaders.take(ofNode, own);
+        chosen.ifPresent(loader -> loader.serve(this));
+        return chosen;
+    }
+
+    private boolean isOwn(CodeEntry entry) {
+        return !nodeJars.contains(entry.path());
+    }
+
+    /** Whether a jar or folder that the node lacks has this file. */
+    boolean hasOwn(String file) {
+        return parts.stream()
+                .anyMatch(part -> isOwn(part.entry()) && part.url(file).isPresent());
     }
 
     @Override
     protected @Nullable URL findResource(String name) {
-        for (Part part : parts) {
-            Optional<URL> url = urlIn(part, name);
-            if (url.isPresent()) return url.get();
-        }
-        if (name.equals(LOG_CONFIGURATION)) return JobLoader.class.getResource(QUIET_LOG);
-        return snippets == null ? null : snippets.resource(name);
-    }
-
-    @Override
-    protected Enumeration<URL> findResources(String name) {
-        return Collections.enumeration(
-                parts.stream().flatMap(part -> urlIn(part, name).stream()).toList());
-    }
-
-    private static Optional<URL> urlIn(Part part, String name) {
-        try {
-            return part.entry.url(name);
-        } catch (IllegalStateException closed) {
-            return Optional.empty();
-        }
+        URL url = super.findResource(name);
+        return url != null || snippets == null ? url : snippets.resource(name);
     }
 
     /** Closes the jars. Loaded classes continue to work, but no further ones are found. */
@@ -187,7 +179,7 @@ public final class JobLoader extends ClassLoader implements Closeable {
         var failures = new ArrayList<IOException>();
         for (Part part : parts) {
             try {
-                part.entry.close();
+                part.entry().close();
             } catch (IOException e) {
                 failures.add(e);
             }

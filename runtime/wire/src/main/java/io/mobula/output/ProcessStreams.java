@@ -1,6 +1,7 @@
 package io.mobula.output;
 
 import io.mobula.api.spi.MaskedStream;
+import io.mobula.api.spi.ThisProgram;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,6 +48,7 @@ public final class ProcessStreams {
             routedErr = routed(Std.ERR, usualErr, streams);
             System.setOut(routedOut);
             System.setErr(routedErr);
+            ThisProgram.resetAtEnd(ProcessStreams::restore); // a later wrapper of the streams is removed only then
         }
         return ProcessStreams::leave;
     }
@@ -55,9 +57,14 @@ public final class ProcessStreams {
         return new PrintStream(new Routed(std, new MaskedStream(usual), streams), true, StandardCharsets.UTF_8);
     }
 
-    /** Restores the original streams after the last routing was closed, unless other code has replaced them since. */
     private static synchronized void leave() {
-        if (--routers > 0) return;
+        routers--;
+        restore();
+    }
+
+    /** Restores the original streams after the last routing was closed, unless other code has replaced them since. */
+    private static synchronized void restore() {
+        if (routers > 0) return;
         if (System.out.equals(routedOut)) System.setOut(usualOut);
         if (System.err.equals(routedErr)) System.setErr(usualErr);
     }

@@ -68,6 +68,10 @@ final class LastingCalls {
             javax/management/MBeanServer createMBean registerMBean unregisterMBean set invoke
             javax/management/MBeanServerFactory createMBeanServer
             jdk/management/VirtualThreadSchedulerMXBean set
+            # Jackson, whose classes last with Mobula's libraries
+            tools/jackson/core/ErrorReportConfiguration overrideDefault
+            tools/jackson/core/StreamReadConstraints overrideDefault
+            tools/jackson/core/StreamWriteConstraints overrideDefault
             # Others. DriverManager searches for drivers only once, with the class loader of its first user.
             java/beans/Introspector set
             java/beans/PropertyEditorManager set register

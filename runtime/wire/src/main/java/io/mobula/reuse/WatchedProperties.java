@@ -21,9 +21,10 @@ public final class WatchedProperties extends Properties {
 
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-    /** Nearly every program causes these reads: by linking its code, or when Logback parses its configuration. */
+    /** Nearly every program causes these reads: by linking its code, through Logback's configuration, or in Mobula's libraries. */
     private static final Pattern USUAL = Pattern.compile(
             "(java\\.lang\\.invoke|jdk\\.(internal|invoke|proxy|reflect))\\..*"
+                    + "|jdk\\.(pollerMode|(read|write)Pollers|system\\.module\\.finder\\.disableFastPath)"
                     + "|java\\.home|(javax|jdk)\\.xml\\.(useCatalog|resetSymbolTable|overrideDefaultParser|cdataChunkSize)");
 
     private WatchedProperties() {}

@@ -4,6 +4,7 @@ import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.Providers;
 import io.mobula.python.PythonException;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A Python program that runs, as this JVM sees it. Its workers use its present files. Thread safety: any thread. */
 public final class LiveProgram {
-    /** Each job has its own copy of this class in each process. */
     private static final Map<String, LiveProgram> BY_ID = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(BY_ID::clear);
+    }
 
     /** Names the program's package folders, which a worker searches after those that the requirements have given it. */
     private static final String FURTHER_PACKAGES = "MOBULA_FURTHER_PACKAGES";

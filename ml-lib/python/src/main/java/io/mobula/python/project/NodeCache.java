@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.mobula.api.spi.UserCache;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.folder.LocalFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -37,7 +37,12 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
     /** Closing any channel of a file ends this process's lock on it, so only one thread at a time may open one. */
     private static final Map<Path, Semaphore> TURNS = new ConcurrentHashMap<>();
 
-    private static final Set<Path> IN_USE = ConcurrentHashMap.newKeySet();
+    /** The threads that renew the marks of the folders in use. */
+    private static final Map<Path, Thread> IN_USE = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(() -> IN_USE.values().forEach(Thread::interrupt));
+    }
 
     /** Creates and fills a folder. */
     interface Builder {
@@ -117,8 +122,11 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
 
     private static void keep(Path folder) {
         renew(folder);
-        if (!IN_USE.add(folder)) return;
-        Thread.ofVirtual().name("mobula-python-cache").start(() -> {
+        IN_USE.computeIfAbsent(folder, NodeCache::startRenewing);
+    }
+
+    private static Thread startRenewing(Path folder) {
+        return Thread.ofVirtual().name("mobula-python-cache").start(() -> {
             try {
                 do Thread.sleep(RENEW);
                 while (renew(folder));

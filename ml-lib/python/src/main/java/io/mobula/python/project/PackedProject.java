@@ -10,6 +10,7 @@ import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.log.Digests;
 import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,6 +53,10 @@ public record PackedProject(String code, Environment environment, List<String> p
     private static final Map<Key, Launch> PREPARED = new ConcurrentHashMap<>();
     private static final Map<Archive, Optional<Archive>> WITHOUT_UNCOUNTED =
             Collections.synchronizedMap(new WeakHashMap<>());
+
+    static {
+        JobEnd.always(PREPARED::clear);
+    }
 
     public PackedProject {
         preload = List.copyOf(preload);

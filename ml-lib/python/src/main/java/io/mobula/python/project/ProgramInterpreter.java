@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.python.PythonException;
+import io.mobula.run.reuse.JobEnd;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,10 @@ public record ProgramInterpreter(Path own, String installation) {
     private static final String FIRST_START = "first-start.txt";
 
     private static final Map<ProgramInterpreter, Optional<Path>> FOUND = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(FOUND::clear);
+    }
 
     private record Output(boolean hasSucceeded, List<String> lines) {}
 

@@ -1,30 +1,17 @@
 package io.mobula.python.protocol;
 
+import io.mobula.run.reuse.CachedThreads;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** Runs the answers to the questions of one Python process, each on a thread of its own. Thread safety: any thread. */
 final class AnswerThreads {
     private static final int MAX_PLATFORM_THREADS = 4;
 
     /** A virtual thread that waits costs three times the thread switches, so it is the second choice. */
-    private static final Executor THREADS = new ThreadPoolExecutor(
-            0,
-            MAX_PLATFORM_THREADS,
-            10,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            Thread.ofPlatform()
-                    .daemon()
-                    .inheritInheritableThreadLocals(false)
-                    .name("mobula-python-answer")
-                    .factory(),
-            (answer, _) -> Thread.startVirtualThread(answer));
+    private static final Executor THREADS = new CachedThreads("mobula-python-answer", MAX_PLATFORM_THREADS);
 
     /** The questions that are still wanted. A thread is empty until its answer has begun. */
     private final Map<Long, Optional<Thread>> open = new ConcurrentHashMap<>();

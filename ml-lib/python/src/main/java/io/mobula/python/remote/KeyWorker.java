@@ -3,6 +3,7 @@ package io.mobula.python.remote;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ChildObject;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.reuse.JobEnd;
 import io.mobula.serve.core.Vitals;
 import io.mobula.serve.replica.ReplicaMemory;
 import java.time.Duration;
@@ -50,6 +51,14 @@ final class KeyWorker {
 
     /** Each key stays apart until it completes a call after this time. */
     private static final LinkedHashMap<Suspect, Long> APART_UNTIL_NANOS = new LinkedHashMap<>();
+
+    static {
+        JobEnd.always(() -> {
+            synchronized (ALL) {
+                APART_UNTIL_NANOS.clear();
+            }
+        });
+    }
 
     private final Place place;
     private final String firstKey;

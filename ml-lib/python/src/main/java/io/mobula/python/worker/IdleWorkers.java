@@ -1,12 +1,12 @@
 package io.mobula.python.worker;
 
 import io.mobula.api.spi.ShutdownTask;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -66,20 +66,19 @@ final class IdleWorkers {
             if (ALL.size() > MAX_WORKERS) close(ALL.getLast());
             if (atExit != null) return;
             atExit = ShutdownTask.register("mobula-python-exit", WorkerProcess.EXIT_LIMIT, IdleWorkers::closeAll);
-            closeUnused();
+            closeUnused(new WeakReference<>(atExit));
         }
     }
 
-    private static void closeUnused() {
+    private static void closeUnused(WeakReference<ShutdownTask> hook) {
         synchronized (ALL) {
+            if (atExit == null || !hook.refersTo(atExit)) return; // the job that began these checks has ended
             while (!ALL.isEmpty() && System.nanoTime() - ALL.getLast().sinceNanos > MAX_IDLE.toNanos())
                 close(ALL.getLast());
-            if (ALL.isEmpty()) {
-                Objects.requireNonNull(atExit).close();
-                atExit = null;
-            } else
+            if (ALL.isEmpty()) closeAll();
+            else
                 CompletableFuture.delayedExecutor(CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS)
-                        .execute(IdleWorkers::closeUnused);
+                        .execute(() -> closeUnused(hook));
         }
     }
 
@@ -89,10 +88,12 @@ final class IdleWorkers {
     }
 
     /** Lets the workers close their files before their parent kills them. */
-    private static void closeAll() {
+    static void closeAll() {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             synchronized (ALL) {
                 while (!ALL.isEmpty()) threads.execute(ALL.removeFirst().worker::close);
+                if (atExit != null) atExit.close();
+                atExit = null;
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.mobula.python.worker;
 
 import io.mobula.python.project.Launch;
+import io.mobula.run.reuse.JobEnd;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,10 @@ import java.util.stream.Stream;
  */
 final class Libraries {
     private static final Map<Launch, Libraries> OF_LAUNCH = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(OF_LAUNCH::clear);
+    }
 
     private List<String> modules = List.of();
     private boolean isGivenUp;

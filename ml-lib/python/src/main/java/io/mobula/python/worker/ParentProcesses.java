@@ -4,13 +4,13 @@ import io.mobula.api.spi.Providers;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.WorkerSource;
+import io.mobula.run.reuse.JobEnd;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +23,10 @@ final class ParentProcesses {
     private static final Duration MAX_PARENT_IDLE = Duration.ofMinutes(5);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Map<Key, ParentProcesses> ALL = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(ParentProcesses::endAll);
+    }
 
     private record Key(Launch launch, Map<String, String> variables) {}
 
@@ -83,6 +87,19 @@ final class ParentProcesses {
         return parent;
     }
 
+    /** A parent whose workers still run stays, and so the JVM gets no further job. */
+    private static void endAll() {
+        IdleWorkers.closeAll();
+        ALL.values().forEach(ParentProcesses::end);
+    }
+
+    private synchronized void end() {
+        if (parent != null) replaced.add(parent);
+        replaced.removeIf(ParentProcess::stopIfUnused);
+        parent = null;
+        ALL.remove(key, this);
+    }
+
     private void checkLater() {
         var _ = CompletableFuture.runAsync(
                 this::endUnusedParents,
@@ -93,16 +110,15 @@ final class ParentProcesses {
     private void endUnusedParents() {
         long nowNanos = System.nanoTime();
         synchronized (this) {
-            ParentProcess current = Objects.requireNonNull(parent);
+            ParentProcess current = parent;
+            if (current == null) return;
             replaced.removeIf(ParentProcess::stopIfUnused);
             if (current.hasChildren() || !replaced.isEmpty()) usedNanos = nowNanos;
             if (nowNanos - usedNanos < MAX_PARENT_IDLE.toNanos()) {
                 checkLater();
                 return;
             }
-            var _ = current.stopIfUnused();
-            parent = null;
-            ALL.remove(key, this);
+            end();
             Libraries.forget(key.launch());
         }
     }

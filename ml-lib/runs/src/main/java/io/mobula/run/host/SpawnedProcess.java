@@ -1,20 +1,16 @@
 package io.mobula.run.host;
 
+import io.mobula.run.reuse.CachedThreads;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /** A child that {@link PosixSpawn} has started. Only its standard error can be read. Thread safety: any thread. */
 final class SpawnedProcess extends Process {
-    private static final Executor REAPERS = Executors.newCachedThreadPool(Thread.ofPlatform()
-            .name("mobula-command-exit")
-            .daemon()
-            .inheritInheritableThreadLocals(false)
-            .factory());
+    private static final Executor REAPERS = new CachedThreads("mobula-command-exit");
 
     private final long pid;
     private final InputStream errors;

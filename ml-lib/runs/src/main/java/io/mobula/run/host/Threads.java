@@ -1,7 +1,11 @@
 package io.mobula.run.host;
 
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.run.reuse.JobEnd;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -10,16 +14,23 @@ public final class Threads {
     private static final ThreadFactory FACTORY =
             SubmitLimit.exempt(Thread.ofVirtual().name("mobula-run").factory());
 
+    private static final Set<CompletableFuture<Boolean>> PAUSES = ConcurrentHashMap.newKeySet();
+
+    static {
+        JobEnd.always(() -> List.copyOf(PAUSES).forEach(pause -> pause.complete(true)));
+    }
+
     private Threads() {}
 
     public static void start(Runnable work) {
         FACTORY.newThread(work).start();
     }
 
-    /** Sleeps, also if the thread is interrupted. */
+    /** Sleeps, also if the thread is interrupted. The job's end cuts it short, so that no sleeping thread outlasts the job. */
     public static void pause(long millis) {
-        new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
-                .join();
+        var end = new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS);
+        PAUSES.add(end);
+        end.join();
+        PAUSES.remove(end);
     }
 }

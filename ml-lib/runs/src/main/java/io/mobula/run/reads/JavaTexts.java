@@ -4,6 +4,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.FileUse;
+import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,12 +40,21 @@ public record JavaTexts(List<String> inCode, List<String> inValues, List<String>
 
     private record OfBody(List<String> texts, FileUse files) {}
 
-    private static final ClassValue<Map<Key, OfBody>> KNOWN = new ClassValue<>() {
-        @Override
-        protected Map<Key, OfBody> computeValue(Class<?> owner) {
-            return new ConcurrentHashMap<>();
-        }
-    };
+    /** A key names the program's classes, and its owner may be a class of the libraries that outlasts them. */
+    private static volatile ClassValue<Map<Key, OfBody>> known = nothingKnown();
+
+    static {
+        JobEnd.always(() -> known = nothingKnown());
+    }
+
+    private static ClassValue<Map<Key, OfBody>> nothingKnown() {
+        return new ClassValue<>() {
+            @Override
+            protected Map<Key, OfBody> computeValue(Class<?> owner) {
+                return new ConcurrentHashMap<>();
+            }
+        };
+    }
 
     /** Collects the texts of one piece of work. Thread safety: one thread. */
     public static final class Builder {
@@ -70,7 +80,7 @@ public record JavaTexts(List<String> inCode, List<String> inValues, List<String>
          */
         public void addCode(Body body, Class<?> owner, Set<Class<?>> classes) {
             var key = new Key(body.code(), classes.stream().map(Class::getName).collect(Collectors.toSet()));
-            OfBody found = KNOWN.get(owner)
+            OfBody found = known.get(owner)
                     .computeIfAbsent(key, _ -> new OfBody(texts(body, classes), FileUse.of(body, classes)));
             for (String text : found.texts) if (inCode.size() < MAX_IN_CODE && mayBePartOfPath(text)) inCode.add(text);
             read.addAll(found.files.read());

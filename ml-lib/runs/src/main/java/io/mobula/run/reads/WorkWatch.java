@@ -5,6 +5,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.Values;
+import io.mobula.run.reuse.JobEnd;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +36,11 @@ public final class WorkWatch implements AutoCloseable {
     private record ResultFolder(int hashOfCode, Path path) {}
 
     private static final Set<ResultFolder> RESULT_FOLDERS = ConcurrentHashMap.newKeySet();
+
+    static {
+        JobEnd.always(RESULT_FOLDERS::clear);
+        JobEnd.always(() -> HAS_WARNED.set(false));
+    }
 
     private final ReadTracker tracker;
     private final int hashOfCode;

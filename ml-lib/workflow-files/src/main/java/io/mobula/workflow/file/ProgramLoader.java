@@ -23,7 +23,7 @@ final class ProgramLoader {
 
     /** Adds the {@code class-path} of each file to the jars. */
     ProgramLoader(FileJars jars) {
-        this.loader = jars;
+        this.loader = jars.asLoader();
         this.jars = Optional.of(jars);
     }
 

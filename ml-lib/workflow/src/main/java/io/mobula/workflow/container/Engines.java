@@ -1,6 +1,7 @@
 package io.mobula.workflow.container;
 
 import io.mobula.api.spi.SearchPath;
+import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +22,10 @@ final class Engines {
 
     /** The engine for each value of the setting. A search that has failed is repeated. */
     private static final Map<String, Engine> CHOSEN = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(CHOSEN::clear);
+    }
 
     private Engines() {}
 

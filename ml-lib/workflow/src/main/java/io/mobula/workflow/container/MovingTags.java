@@ -1,5 +1,6 @@
 package io.mobula.workflow.container;
 
+import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.Command;
 import java.io.IOException;
 import java.util.List;
@@ -17,6 +18,10 @@ final class MovingTags {
 
     private static final Set<List<String>> PULLED = ConcurrentHashMap.newKeySet();
     private static final Map<String, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(PULLED::clear);
+    }
 
     private MovingTags() {}
 

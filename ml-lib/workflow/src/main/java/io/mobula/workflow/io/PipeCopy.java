@@ -1,5 +1,6 @@
 package io.mobula.workflow.io;
 
+import io.mobula.run.reuse.CachedThreads;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PipeCopy implements AutoCloseable {
     private static final int PIECE_BYTES = 1 << 16;
-    private static final Executor THREADS = Executors.newCachedThreadPool(Thread.ofPlatform()
-            .name("mobula-command-output")
-            .daemon()
-            .inheritInheritableThreadLocals(false)
-            .factory());
+    private static final Executor THREADS = new CachedThreads("mobula-command-output");
 
     /** Keeps the pipe open until the program has it. Opening only one end would block. */
     private @Nullable RandomAccessFile bothEnds;

@@ -4,6 +4,7 @@ import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.api.spi.ValueOutline;
 import io.mobula.core.id.RefKey;
@@ -99,7 +100,8 @@ public final class SavedValueCodec {
         return new SavedValueCodec(this, files, find);
     }
 
-    private ValueCodec codec(ClassLoader loader) {
+    private ValueCodec codec(ClassLoader classes) {
+        ClassLoader loader = ThisProgram.loaderFor(classes);
         ValueCodec known = codecs.get(loader);
         if (known != null) return known;
         if (codecs.size() >= MOST_CODECS) codecs.clear(); // a codec keeps its loader from being collected

@@ -26,7 +26,6 @@ public final class Places {
     /** Begins the places of all uploads, whoever has sent them. */
     public static final String UPLOAD = "upload:";
 
-    private static final Path WORKING_FOLDER = Path.of("").toAbsolutePath();
     private static final Pattern ORIGIN =
             Pattern.compile("(?m)^\\s*\\[remote \"origin\"][^\\[]*?^\\s*url\\s*=\\s*\"?(.+?)\"?\\s*$");
 
@@ -76,11 +75,17 @@ public final class Places {
 
     /** An absolute path as the user would write it. */
     public static Path shown(Path path) {
-        return path.startsWith(WORKING_FOLDER) && !path.equals(WORKING_FOLDER) ? WORKING_FOLDER.relativize(path) : path;
+        Path working = workingFolder();
+        return path.startsWith(working) && !path.equals(working) ? working.relativize(path) : path;
+    }
+
+    /** No constant, because an executor moves to the folder of each program. */
+    private static Path workingFolder() {
+        return Path.of("").toAbsolutePath();
     }
 
     private static boolean isUpload(Path folder) {
-        return folder.equals(WORKING_FOLDER) && System.getenv(UPLOAD_VARIABLE) != null;
+        return folder.equals(workingFolder()) && System.getenv(UPLOAD_VARIABLE) != null;
     }
 
     /** A clone of a folder has the name of that folder's repository. */

@@ -10,6 +10,11 @@ public final class FileJars extends URLClassLoader {
         super(new URL[0], FileJars.class.getClassLoader());
     }
 
+    /** Spares callers a conversion, for which the JVM would load this class. An executor is not kept after that. */
+    public ClassLoader asLoader() {
+        return this;
+    }
+
     public void add(List<URL> jars) {
         jars.forEach(this::addURL);
     }
