@@ -38,7 +38,7 @@ public final class ProgramSerialization {
                 || element.getModule() == Object.class.getModule()
                 || (element.getClassLoader() != null
                         && Objects.equals(
-                                ThisProgram.loaderFor(element.getClassLoader()), ThisProgram.loaderFor(loader)));
+                                LastingLoader.resolve(element.getClassLoader()), LastingLoader.resolve(loader)));
     }
 
     /** Deserializes only classes of the user's class loader and of {@code java.base}. */

@@ -24,11 +24,6 @@ public final class ThisProgram {
     /** A system property: a folder that a library's work needs. It travels if it is set before the program connects. */
     public static final String NEEDED_FOLDER = "io.mobula.program.folder";
 
-    /** A class loader that serves one program after another. Its classes count as classes of the running program. */
-    public interface LastingLoader {
-        ClassLoader programLoader();
-    }
-
     private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
 
     private static final Deque<Runnable> RESETS_OF_ALL = new ConcurrentLinkedDeque<>();
@@ -48,11 +43,6 @@ public final class ThisProgram {
         if (!loader.equals(ClassLoader.getSystemClassLoader())) return loader;
         WarmRun run = current;
         return run == null || run.loader.equals(loader) ? library.getClassLoader() : run.loader;
-    }
-
-    /** The running program's loader in place of a {@link LastingLoader}, and any other loader as it is. */
-    public static ClassLoader loaderFor(ClassLoader loader) {
-        return loader instanceof LastingLoader lasting ? lasting.programLoader() : loader;
     }
 
     /** The terminal's device. Empty unless both standard input and standard output are a terminal. */

@@ -71,7 +71,7 @@ public record UsedCode(
     public record Roots(List<BodyCode> methods, List<String> objects, List<String> types, List<String> texts) {}
 
     public static UsedCode of(Roots roots, ClassLoader classes) {
-        ClassLoader loader = ThisProgram.loaderFor(classes);
+        ClassLoader loader = LastingLoader.resolve(classes);
         Map<Roots, UsedCode> known = KNOWN.computeIfAbsent(loader, _ -> new ConcurrentHashMap<>());
         UsedCode used = known.get(roots);
         if (used != null) return used;

@@ -40,7 +40,7 @@ class LastingLibrariesProcessIT {
                                 .display(Display.NONE)
                                 .fit(mobula, "search", (_, trial) -> trial.report(new Score(%d + Trials.COUNT.incrementAndGet())));
                         IO.println(mobula.submit(() -> ProcessHandle.current().pid() + " "
-                                + System.identityHashCode(Tuner.class)).get() + " " + results.best().metrics().value());
+                                + System.identityHashCode(Tuner.class)).get() + " " + results.best().last().value());
                     }
                 }
             }
@@ -116,7 +116,9 @@ class LastingLibrariesProcessIT {
 
     private Answer sweep(int base) throws Exception {
         Files.writeString(folder.resolve("Search.java"), SWEEP.formatted(base));
-        return run(cluster.tool("run", "Search.java"));
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        return run(new ProcessBuilder(
+                java.toString(), "-XX:TieredStopAtLevel=1", "-cp", TestCluster.CLASS_PATH, "Search.java"));
     }
 
     private Answer script(int base) throws Exception {

@@ -3,8 +3,8 @@ package io.mobula.node;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.spi.ClassFiles;
+import io.mobula.api.spi.LastingLoader;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.code.JobLoader;
 import io.mobula.session.RunningTask;
 import java.util.AbstractMap;
@@ -48,7 +48,7 @@ final class GuardedVariables extends AbstractMap<String, String> {
 
     private void report(String name, boolean isAbsent) {
         List<Class<?>> callers = STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
-                .filter(type -> ThisProgram.loaderFor(type.getClassLoader()) instanceof JobLoader)
+                .filter(type -> LastingLoader.resolve(type.getClassLoader()) instanceof JobLoader)
                 .filter(type -> !type.getName().startsWith("io.mobula."))
                 .toList());
         if (callers.isEmpty()) return;

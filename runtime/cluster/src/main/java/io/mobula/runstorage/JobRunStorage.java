@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.LastingLoader;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.ProjectName;
@@ -13,7 +14,6 @@ import io.mobula.api.spi.ReadWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.api.spi.ValueOutline;
 import io.mobula.code.ClassPathScan;
@@ -171,7 +171,7 @@ abstract class JobRunStorage implements StateStorage {
     @Override
     public final List<Path> classPath(ClassLoader classes) {
         return classPaths.computeIfAbsent(
-                ThisProgram.loaderFor(classes),
+                LastingLoader.resolve(classes),
                 loader -> loader instanceof JobLoader job ? job.paths() : ClassPathScan.ofThisJvm(loader));
     }
 

@@ -5,7 +5,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
-import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.LastingLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -151,7 +151,7 @@ public final class CallerCode {
      * class.
      */
     private Optional<Lookup> part(Class<?> owner, String method, String descriptor) {
-        if (!actor.equals(ThisProgram.loaderFor(owner.getClassLoader())) || JShellCode.is(owner.getName()))
+        if (!actor.equals(LastingLoader.resolve(owner.getClassLoader())) || JShellCode.is(owner.getName()))
             return Optional.empty();
         String file = owner.getName().replace('.', '/') + ".class";
         Optional<byte[]> actors = read(actor, file);

@@ -1,6 +1,6 @@
 package io.mobula.code;
 
-import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.LastingLoader;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -47,7 +47,7 @@ public final class CommonPoolThreads implements ForkJoinPool.ForkJoinWorkerThrea
         private static Optional<ClassLoader> runningJob() {
             return STACK.walk(
                     frames -> frames.map(frame -> frame.getDeclaringClass().getClassLoader())
-                            .map(ThisProgram::loaderFor)
+                            .map(LastingLoader::resolve)
                             .filter(loader -> loader instanceof JobLoader || loader instanceof CallerLoader)
                             .findFirst());
         }

@@ -1,6 +1,6 @@
 package io.mobula.code;
 
-import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.LastingLoader;
 import io.mobula.reuse.JvmState;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * what they find there, so each such find ends the JVM after the job. They may also remember that a file was absent,
  * so a job that has such a file does not get this loader.
  */
-final class LibraryLoader extends EntryLoader implements ThisProgram.LastingLoader {
+final class LibraryLoader extends EntryLoader implements LastingLoader {
     static {
         registerAsParallelCapable();
     }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -57,7 +58,7 @@ public final class DriverCalls implements AutoCloseable {
     private final PeerRequests peers;
     private final Map<ProcessId, ProcessId> homes = new ConcurrentHashMap<>();
     private final Set<ToNode.CallDriver> calling = ConcurrentHashMap.newKeySet();
-    private volatile boolean closed;
+    private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param dialer connects as this process */
     public DriverCalls(ControlClient control, Dialer dialer, PeerAddresses addresses, Predicate<ProcessId> isDead) {
@@ -76,8 +77,8 @@ public final class DriverCalls implements AutoCloseable {
         if (!calling.add(call)) return;
         Threads.virtual("call-" + driver).start(() -> {
             try {
-                pause(HEAD_START);
-                while (reach(call, missing).isPresent()) pause(TIME_TO_DIAL);
+                awaitClose(HEAD_START);
+                while (reach(call, missing).isPresent()) awaitClose(TIME_TO_DIAL);
             } finally {
                 calling.remove(call);
             }
@@ -104,14 +105,14 @@ public final class DriverCalls implements AutoCloseable {
                 if (isDead.test(call.driver())) homes.remove(call.driver());
                 return home;
             }
-            pause(pause);
+            awaitClose(pause);
             if (pause.compareTo(LONGEST_PAUSE) < 0) pause = pause.multipliedBy(2);
         }
         return Optional.empty();
     }
 
     private boolean isWanted(ProcessId driver, BooleanSupplier wanted) {
-        return !closed && !isDead.test(driver) && wanted.getAsBoolean();
+        return closed.getCount() > 0 && !isDead.test(driver) && wanted.getAsBoolean();
     }
 
     /** The latest home that this process knows of, if that node still lives. */
@@ -159,6 +160,15 @@ public final class DriverCalls implements AutoCloseable {
         return found.join();
     }
 
+    /** A thread that slept on after the close would keep its executor from running another job. */
+    private void awaitClose(Duration limit) {
+        try {
+            var _ = closed.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     static void pause(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) LockSupport.parkNanos(left);
@@ -171,7 +181,7 @@ public final class DriverCalls implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        closed.countDown();
         peers.close();
     }
 }

@@ -2,9 +2,9 @@ package io.mobula.session.value;
 
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.error.ObjectStoreFullException;
+import io.mobula.api.spi.LastingLoader;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.api.spi.ValueOutline;
 import io.mobula.core.id.RefKey;
@@ -101,7 +101,7 @@ public final class SavedValueCodec {
     }
 
     private ValueCodec codec(ClassLoader classes) {
-        ClassLoader loader = ThisProgram.loaderFor(classes);
+        ClassLoader loader = LastingLoader.resolve(classes);
         ValueCodec known = codecs.get(loader);
         if (known != null) return known;
         if (codecs.size() >= MOST_CODECS) codecs.clear(); // a codec keeps its loader from being collected
