@@ -15,6 +15,12 @@ final class ReaderMonitor implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(ReaderMonitor.class);
     private static final long TICK_NANOS = 200_000;
 
+    /** The interval while the sessions' threads need no help. Each tick interrupts a task if all CPUs are busy. */
+    private static final long SLOW_TICK_NANOS = 10 * TICK_NANOS;
+
+    /** The number of ticks without help for a session before it slows down. */
+    private static final int SLOW_AFTER = 100;
+
     /** The number of quiet ticks before it sleeps. */
     private static final int SLEEP_AFTER = 50;
 
@@ -27,6 +33,7 @@ final class ReaderMonitor implements AutoCloseable {
     private volatile boolean crowded;
     private volatile boolean asleep;
     private volatile boolean closed;
+    private int ticksWithoutHelp; // used by the monitor thread
 
     ReaderMonitor(ReaderThreads spares) {
         this.spares = spares;
@@ -59,12 +66,18 @@ final class ReaderMonitor implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
+    /** Called within a tick that has written frames or started a thread for a session. */
+    void noteHelp() {
+        ticksWithoutHelp = 0;
+    }
+
     private void run() {
         int quiet = 0;
         while (!closed) {
             quiet = tick() ? 0 : quiet + 1;
             if (quiet < SLEEP_AFTER) {
-                LockSupport.parkNanos(this, TICK_NANOS);
+                if (ticksWithoutHelp < SLOW_AFTER) ticksWithoutHelp++;
+                LockSupport.parkNanos(this, ticksWithoutHelp < SLOW_AFTER ? TICK_NANOS : SLOW_TICK_NANOS);
                 continue;
             }
             asleep = true;
@@ -73,6 +86,7 @@ final class ReaderMonitor implements AutoCloseable {
                 LockSupport.park(this);
             asleep = false;
             quiet = 0;
+            ticksWithoutHelp = 0;
         }
     }
 

@@ -145,8 +145,10 @@ final class ServingConnection {
         boolean working = (now & 1) == 1;
         boolean moved = now != beatBefore || batch != batchesBefore;
         if (working && now == beatBefore && beat.compareAndSet(now, now + 1)) {
+            monitor.noteHelp();
             passOn();
         } else if (working && batch == batchesBefore && (now - beatBefore) / 2 <= WORTH_HELP) {
+            monitor.noteHelp();
             callHelper();
         }
         beatBefore = now;

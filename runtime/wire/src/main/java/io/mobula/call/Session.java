@@ -14,7 +14,8 @@ public interface Session {
     ProcessId peer();
 
     /**
-     * Appends a frame. It is written at {@link #flush}, when the buffer is full, or at the next tick (200 µs).
+     * Appends a frame. It is written at {@link #flush}, when the buffer is full, or at the next tick: after 200 µs, or up
+     * to 2 ms if no frame has needed a tick for a while.
      *
      * <p>Blocks while more than the window is unacknowledged, except on threads that read sessions. A caller with a
      * lock that the handler needs, too, must call the three methods separately and hold the lock only during {@link
