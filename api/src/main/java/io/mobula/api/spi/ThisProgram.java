@@ -29,6 +29,7 @@ public final class ThisProgram {
     private static final Deque<Runnable> RESETS_OF_ALL = new ConcurrentLinkedDeque<>();
 
     private static volatile @Nullable WarmRun current;
+    private static volatile boolean isJvmReused;
 
     private ThisProgram() {}
 
@@ -60,7 +61,7 @@ public final class ThisProgram {
 
     /** Like {@link #resetAtEnd}, but also after each later program. For static initialisers. */
     public static void resetAtEachEnd(Runnable reset) {
-        if (current != null) RESETS_OF_ALL.push(reset);
+        if (isJvmReused) RESETS_OF_ALL.push(reset);
     }
 
     /** Sets a system property until the end of the program. */
@@ -77,6 +78,7 @@ public final class ThisProgram {
      */
     public static Runnable begin(ClassLoader loader, Optional<Path> terminal) {
         var resets = new ConcurrentLinkedDeque<Runnable>();
+        isJvmReused = true;
         current = new WarmRun(loader, terminal, resets);
         return () -> {
             current = null;

@@ -3,6 +3,7 @@ package io.mobula.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,49 @@ class LastingLibrariesProcessIT {
                 print(mobula.get(answer.remote()))
             """;
 
+    /** The function counts its calls in a file of its working folder, and may slow the end of its worker down. */
+    private static final String FUNCTION = """
+            import atexit, os, pathlib, time
+
+            def visit(late_file):
+                if late_file:
+                    atexit.register(lambda: (time.sleep(3), pathlib.Path(late_file).touch()))
+                with open("visits", "a") as visits:
+                    visits.write("x")
+                return os.path.getsize("visits")
+            """;
+
+    private static final String CALLER = """
+            import io.mobula.api.Mobula;
+            import io.mobula.python.Python;
+            import java.nio.file.*;
+
+            public class Caller {
+                static class Hook {
+                    static void add(String file) {
+                        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                            try {
+                                Thread.sleep(3_000);
+                                Files.createFile(Path.of(file));
+                            } catch (Exception failed) {
+                                throw new IllegalStateException(failed);
+                            }
+                        }));
+                    }
+                }
+
+                public static void main(String[] words) {
+                    var visit = Python.project(Path.of("ml")).function("work:visit");
+                    String lateFile = words[0];
+                    try (Mobula mobula = Mobula.connect()) {
+                        if (!lateFile.isEmpty()) mobula.submit(() -> Hook.add(lateFile + ".java")).get();
+                        IO.println(mobula.submit(() -> ProcessHandle.current().pid()).get() + " - "
+                                + mobula.submit(visit.task(Integer.class, lateFile)).get());
+                    }
+                }
+            }
+            """;
+
     private static TestCluster cluster;
 
     @TempDir
@@ -114,11 +158,20 @@ class LastingLibrariesProcessIT {
         throw new AssertionError(logged("is not kept"));
     }
 
-    private Answer sweep(int base) throws Exception {
-        Files.writeString(folder.resolve("Search.java"), SWEEP.formatted(base));
+    private Answer runJava(String file, String source, String argument) throws Exception {
+        Files.writeString(folder.resolve(file), source);
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         return run(new ProcessBuilder(
-                java.toString(), "-XX:TieredStopAtLevel=1", "-cp", TestCluster.CLASS_PATH, "Search.java"));
+                java.toString(), "-XX:TieredStopAtLevel=1", "-cp", TestCluster.CLASS_PATH, file, argument));
+    }
+
+    private Answer sweep(int base) throws Exception {
+        return runJava("Search.java", SWEEP.formatted(base), "");
+    }
+
+    private Answer callPython(String lateFile) throws Exception {
+        Files.writeString(Files.createDirectories(folder.resolve("ml")).resolve("work.py"), FUNCTION);
+        return runJava("Caller.java", CALLER, lateFile);
     }
 
     private Answer script(int base) throws Exception {
@@ -137,6 +190,21 @@ class LastingLibrariesProcessIT {
         Answer first = keptAfter(() -> sweep(10));
         assertEquals(12, first.result);
         assertEquals(new Answer(first.executor, first.detail, 202), sweep(200));
+    }
+
+    @Test
+    void aPythonFunctionSeesNoFileOfAnEarlierProgram() throws Exception {
+        Answer first = keptAfter(() -> callPython(""));
+        assertEquals(1, first.result);
+        assertEquals(first, callPython(""));
+    }
+
+    @Test
+    void slowHooksOfPythonAndJavaBothGetTheirTime() throws Exception {
+        var _ = keptAfter(() -> callPython(""));
+        var _ = callPython(folder.resolve("ended").toString());
+        assertTrue(Files.exists(folder.resolve("ended")));
+        assertTrue(Files.exists(folder.resolve("ended.java")));
     }
 
     @Test

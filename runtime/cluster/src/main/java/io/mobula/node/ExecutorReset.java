@@ -8,11 +8,13 @@ import io.mobula.config.MobulaConfig;
 import io.mobula.reuse.JvmState;
 import io.mobula.reuse.WatchedProperties;
 import io.mobula.system.LazyLogger;
+import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -52,15 +54,27 @@ record ExecutorReset(
 
     /** Call it when the job's {@link NodeDaemon} is closed and unreachable. Tells the node the result, and returns false if the process must end. */
     boolean run(Runnable resetLibraries) {
-        resetLibraries.run();
+        Optional<String> unfinished = runBriefly(resetLibraries);
         NodeCredentials.withdrawFromSteps();
-        Optional<String> left = jvm.leftBehind(PATIENCE).or(this::clearFolder);
+        Optional<String> left = unfinished.or(() -> jvm.leftBehind(PATIENCE)).or(this::clearFolder);
         // Not earlier, because a thread of the job could still have printed a secret.
         if (left.isEmpty()) SecretMask.restoreProcess(mask);
         toNode.println(left.map(why -> "This process is not kept for another job: "
                         + SecretMask.ofProcess().apply(why))
                 .orElse(ExecutorMain.READY));
         return left.isEmpty();
+    }
+
+    /** A Python worker may take seconds to end, and the job's shutdown hooks need the time that the node allows. */
+    private static Optional<String> runBriefly(Runnable resetLibraries) {
+        return CompletableFuture.runAsync(resetLibraries, Threads.daemon("mobula-reset")::start)
+                .handle((_, failure) ->
+                        Optional.ofNullable(failure).map(why -> "its libraries cannot be reset: " + why))
+                .completeOnTimeout(
+                        Optional.of("its libraries are still ending their work"),
+                        PATIENCE.toMillis(),
+                        TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private Optional<String> clearFolder() {

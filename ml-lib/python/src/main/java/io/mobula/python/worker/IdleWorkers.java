@@ -75,7 +75,7 @@ final class IdleWorkers {
             if (atExit == null || !hook.refersTo(atExit)) return; // the job that began these checks has ended
             while (!ALL.isEmpty() && System.nanoTime() - ALL.getLast().sinceNanos > MAX_IDLE.toNanos())
                 close(ALL.getLast());
-            if (ALL.isEmpty()) closeAll();
+            if (ALL.isEmpty()) removeHook();
             else
                 CompletableFuture.delayedExecutor(CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                         .execute(() -> closeUnused(hook));
@@ -87,14 +87,23 @@ final class IdleWorkers {
         Thread.startVirtualThread(idle.worker::close);
     }
 
-    /** Lets the workers close their files before their parent kills them. */
-    static void closeAll() {
+    /**
+     * Lets the workers close their files before their parent kills them. If the JVM begins to exit meanwhile, its hook
+     * waits for this call.
+     */
+    static synchronized void closeAll() {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             synchronized (ALL) {
                 while (!ALL.isEmpty()) threads.execute(ALL.removeFirst().worker::close);
-                if (atExit != null) atExit.close();
-                atExit = null;
             }
         }
+        synchronized (ALL) {
+            if (ALL.isEmpty()) removeHook();
+        }
+    }
+
+    private static void removeHook() {
+        if (atExit != null) atExit.close();
+        atExit = null;
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.UsedCode.StaticField;
 import io.mobula.run.log.Values;
+import io.mobula.run.reuse.LocalJob;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -23,7 +24,6 @@ import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("IdentityHashMapUsage") // compares by identity
 public final class StaticValues {
-    private static final String PROCESS = UUID.randomUUID().toString();
     private static final Pattern MUTABLE_JDK =
             Pattern.compile("java\\.util\\.(?!ImmutableCollections|Optional|KeyValue).*");
 
@@ -63,7 +62,7 @@ public final class StaticValues {
         digester.isFixed = Modifier.isFinal(field.getModifiers());
         String text = contents.add(field.get(null), values, digester::replace);
         boolean isLocal = !digester.isFixed && !digester.identities.isEmpty();
-        return new Digest(isLocal ? text + PROCESS + digester.identities : text, isLocal);
+        return new Digest(isLocal ? text + LocalJob.id() + digester.identities : text, isLocal);
     }
 
     /** The size of the set or map in a static field. Empty if it has a fixed order, or this process cannot read it. */

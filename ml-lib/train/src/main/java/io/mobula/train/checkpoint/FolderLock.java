@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A process loses its lock on a file when it closes any channel to that file. So a second run in this JVM must not
  * even open it. Locked folders are therefore also noted in the system properties. A static field would not do, because
- * each job on a node loads its own copy of this class.
+ * jobs that share a JVM may each have their own copy of this class.
  */
 final class FolderLock implements AutoCloseable {
     private static final String FILE = "lock";

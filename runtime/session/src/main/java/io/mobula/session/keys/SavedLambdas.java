@@ -3,6 +3,7 @@ package io.mobula.session.keys;
 import com.google.protobuf.ByteString;
 import io.mobula.api.error.CodeException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.api.spi.LastingLoader;
 import io.mobula.api.spi.ShardRequest;
 import io.mobula.code.CallerLoader;
 import io.mobula.code.Sha256;
@@ -164,7 +165,7 @@ final class SavedLambdas {
     private static CallerLoader loader(ClassLoader present, String name, Map<String, ByteString> files) {
         ClassLoader actor = present instanceof CallerLoader both ? both.getParent() : present;
         try {
-            actor = Class.forName(name, false, actor).getClassLoader();
+            actor = LastingLoader.resolve(Class.forName(name, false, actor).getClassLoader());
         } catch (ClassNotFoundException _) {
             // The whole class comes from its saved file.
         }

@@ -1,0 +1,19 @@
+package io.mobula.run.reuse;
+
+import java.util.UUID;
+
+/** Names the work of the running job in this process. */
+public final class LocalJob {
+    private static volatile String id = UUID.randomUUID().toString();
+
+    static {
+        JobEnd.always(() -> id = UUID.randomUUID().toString());
+    }
+
+    private LocalJob() {}
+
+    /** A random text. Another job or another process has another one. */
+    public static String id() {
+        return id;
+    }
+}
