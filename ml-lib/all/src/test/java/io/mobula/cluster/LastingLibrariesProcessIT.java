@@ -39,7 +39,7 @@ class LastingLibrariesProcessIT {
                     try (Mobula mobula = Mobula.connect()) {
                         var results = Tuner.over(SearchSpace.of(Point.class)).maximize(Score::value).trials(2)
                                 .display(Display.NONE)
-                                .fit(mobula, "search", (_, trial) -> trial.report(new Score(%d + Trials.COUNT.incrementAndGet())));
+                                .fit(mobula, "search", (_, trial) -> trial.report(new Score(BASE + Trials.COUNT.incrementAndGet())));
                         IO.println(mobula.submit(() -> ProcessHandle.current().pid() + " "
                                 + System.identityHashCode(Tuner.class)).get() + " " + results.best().last().value());
                     }
@@ -166,7 +166,7 @@ class LastingLibrariesProcessIT {
     }
 
     private Answer sweep(int base) throws Exception {
-        return runJava("Search.java", SWEEP.formatted(base), "");
+        return runJava("Search.java", SWEEP.replace("BASE", Integer.toString(base)), "");
     }
 
     private Answer callPython(String lateFile) throws Exception {

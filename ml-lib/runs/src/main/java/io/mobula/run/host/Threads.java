@@ -14,10 +14,10 @@ public final class Threads {
     private static final ThreadFactory FACTORY =
             SubmitLimit.exempt(Thread.ofVirtual().name("mobula-run").factory());
 
-    private static final Set<CompletableFuture<Boolean>> PAUSES = ConcurrentHashMap.newKeySet();
+    private static final Set<Runnable> WAKE_UPS = ConcurrentHashMap.newKeySet();
 
     static {
-        JobEnd.always(() -> List.copyOf(PAUSES).forEach(pause -> pause.complete(true)));
+        JobEnd.always(() -> List.copyOf(WAKE_UPS).forEach(Runnable::run));
     }
 
     private Threads() {}
@@ -29,8 +29,9 @@ public final class Threads {
     /** Sleeps, also if the thread is interrupted. The job's end cuts it short, so that no sleeping thread outlasts the job. */
     public static void pause(long millis) {
         var end = new CompletableFuture<Boolean>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS);
-        PAUSES.add(end);
+        Runnable wakeUp = () -> end.complete(true);
+        WAKE_UPS.add(wakeUp);
         end.join();
-        PAUSES.remove(end);
+        WAKE_UPS.remove(wakeUp);
     }
 }
