@@ -130,6 +130,10 @@ class SharedReadTest {
             half.write(new BulkFrame.Done(turn.id()));
             var chunk = (BulkFrame.ReadObject) half.read().orElseThrow();
             half.write(new BulkFrame.Data(chunk.id(), chunk.length()), ByteBuffer.wrap(large, 0, chunk.length()));
+            // A socket that is closed with unread requests is reset, which could discard the chunk.
+            var hasChunk = new CompletableFuture<Boolean>();
+            reader.objects.arrivals().get(key(1)).await(chunk.length(), () -> hasChunk.complete(true));
+            hasChunk.get();
             cluster.refuseCallsTo(dying);
         }
         read(fetched);
