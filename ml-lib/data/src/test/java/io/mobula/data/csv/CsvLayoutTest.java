@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Delimiters, titles, headers and footers, as {@code docs/table-files.md} describes them. */
+/** Delimiters, titles, headers and footers, as {@code docs/tables.md} describes them. */
 class CsvLayoutTest extends CsvFixture {
 
     private static final Csv DETECT = Csv.detect();
