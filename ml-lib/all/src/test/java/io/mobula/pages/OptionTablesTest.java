@@ -38,7 +38,7 @@ class OptionTablesTest {
                 new Table("serve.md", "## Options of a deployment", Deployment.class),
                 new Table("servers.md", "## Options of a server", Server.class),
                 new Table("serve.md", "## Autoscaling", Autoscaling.class),
-                new Table("serve-listeners.md", "## Limits of the listener", HttpLimits.class));
+                new Table("serve-http.md", "## Limits of the listener", HttpLimits.class));
     }
 
     @ParameterizedTest

@@ -26,12 +26,14 @@ class ServingPagesTest extends ServingFixture {
     record Mood(String mood) {}
 
     private static String block(String language) throws IOException {
-        return block("serve.md", language);
+        return block("# Serving", language);
     }
 
-    private static String block(String name, String language) throws IOException {
-        String page = Files.readString(ROOT.resolve("docs").resolve(name));
-        return page.split("```" + language + "\n", 2)[1].split("```", 2)[0];
+    /** Returns the first block of this language below a heading. */
+    private static String block(String heading, String language) throws IOException {
+        String page = Files.readString(ROOT.resolve("docs/serve.md"));
+        String rest = page.substring(page.indexOf(heading));
+        return rest.split("```" + language + "\n", 2)[1].split("```", 2)[0];
     }
 
     @Test
@@ -56,9 +58,9 @@ class ServingPagesTest extends ServingFixture {
     }
 
     @Test
-    void theCodeOfThePageAboutKeysRuns(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("shops.py"), block("serve-keys.md", "python"));
-        String text = block("serve-keys.md", "yaml").replace(LISTEN, "");
+    void theCodeOfTheSectionAboutKeysRuns(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("shops.py"), block("## Routing by key", "python"));
+        String text = block("## Routing by key", "yaml").replace(LISTEN, "");
         assertEquals(
                 "0 Deployed forecast, version 1.\n",
                 command("deploy", Files.writeString(folder.resolve("serve.yaml"), text)));
