@@ -261,7 +261,7 @@ def test_mistakes_are_named(accounts):
 
 
 def test_the_programs_of_the_manual_run(pytestconfig, capsys):
-    page = "".join((pytestconfig.rootpath / "docs" / name).read_text() for name in ("keys.md", "tasks.md"))
+    page = (pytestconfig.rootpath / "docs/keys.md").read_text()
     cell("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)))["carts"].remove()
     assert "items: 1" in capsys.readouterr().out
 

@@ -114,7 +114,7 @@ def test_a_class_that_comes_back_still_reads_the_programs_variables():
 
 
 def test_the_programs_of_the_manual_run(pytestconfig, capsys):
-    page = (pytestconfig.rootpath / "docs/python-tasks.md").read_text()
+    page = (pytestconfig.rootpath / "docs/tasks.md").read_text()
     exec("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)), {"__name__": "__main__"})
     assert re.search(r"squares.py\n(.+)", page)[1] in capsys.readouterr().out
 
