@@ -1,7 +1,6 @@
 package io.mobula.examples.basics;
 
 import io.mobula.api.ActorBuilder;
-import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
@@ -56,14 +55,11 @@ final class ActorCases {
 
     static void run(Mobula mobula) {
         order(mobula);
-        fromTasks(mobula);
-        names(mobula);
         detached(mobula);
         restarts(mobula);
         groups(mobula);
         pool(mobula);
         queue(mobula);
-        context(mobula);
     }
 
     private static void order(Mobula mobula) {
@@ -73,25 +69,6 @@ final class ActorCases {
         log.send(lines -> lines.add(computed.get())); // waits for the task
         log.send(lines -> lines.add("third")); // waits behind the call before it
         IO.println(log.call(lines -> String.join(", ", lines)).get());
-    }
-
-    private static void fromTasks(Mobula mobula) {
-        ActorHandle<Counter> progress = mobula.start(Counter::new);
-        var tasks = new ArrayList<ObjectRef<Long>>();
-        for (int i = 0; i < 10; i++) {
-            tasks.add(mobula.submit(() -> progress.call(c -> c.add(1)).get()));
-        }
-        mobula.getAll(tasks);
-        IO.println(progress.call(c -> c.add(0)).get() + " tasks have reported");
-    }
-
-    private static void names(Mobula mobula) {
-        ActorHandle<Counter> hits = mobula.actor().name("hits").getOrStart(Counter.class, Counter::new);
-
-        Mobula staging = mobula.withNamespace("staging");
-        IO.println("in default: " + mobula.find(Counter.class, "hits").isPresent());
-        IO.println("in staging: " + staging.find(Counter.class, "hits").isPresent());
-        hits.stop().get();
     }
 
     private static void detached(Mobula mobula) {
@@ -131,11 +108,5 @@ final class ActorCases {
             for (String page = pages.take(); !page.equals("END"); page = pages.take()) IO.println("index " + page);
             crawler.get();
         }
-    }
-
-    private static void context(Mobula mobula) {
-        ActorHandle<Counter> counter = mobula.start(Counter::new);
-        ObjectRef<Integer> restarts = counter.call(_ -> ActorContext.current().restarts());
-        IO.println("restarted " + restarts.get() + " times");
     }
 }

@@ -6,7 +6,6 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 
@@ -16,7 +15,6 @@ final class ObjectCases {
 
     static void run(Mobula mobula) {
         copies(mobula);
-        buffer(mobula);
         release(mobula);
         copiesOnNodes(mobula);
         group(mobula);
@@ -28,13 +26,6 @@ final class ObjectCases {
         numbers[0] = 100; // put has copied the array
         stored.get()[1] = 200; // get has returned another copy
         IO.println("stored: " + Arrays.toString(stored.get()));
-    }
-
-    private static void buffer(Mobula mobula) {
-        ByteBuffer bytes = ByteBuffer.allocate(1_000_000).putFloat(0, 0.5f);
-        ObjectRef<ByteBuffer> weights = mobula.put(bytes.asReadOnlyBuffer().order(bytes.order()));
-        ObjectRef<Float> first = mobula.submit(() -> weights.get().getFloat(0));
-        IO.println("the first weight is " + first.get());
     }
 
     private static void release(Mobula mobula) {

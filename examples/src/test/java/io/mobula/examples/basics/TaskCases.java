@@ -5,7 +5,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.Outcome;
-import io.mobula.api.Ready;
 import io.mobula.api.Retry;
 import io.mobula.api.TaskBuilder;
 import io.mobula.api.TaskContext;
@@ -13,10 +12,8 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.Bytes;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -28,18 +25,14 @@ final class TaskCases {
     static void run(Mobula mobula) {
         dependencies(mobula);
         asCompleted(mobula);
-        firstAnswer(mobula);
         batches(mobula);
-        window(mobula);
         IO.println("the sum is " + mobula.submit(() -> sum(mobula, 1, 10_000)).get());
         resources(mobula);
         errors(mobula);
         retries(mobula);
         cancel(mobula);
         stream(mobula);
-        future(mobula);
         isolated(mobula);
-        changedCopy(mobula);
         explain(mobula);
     }
 
@@ -56,20 +49,6 @@ final class TaskCases {
         for (ObjectRef<Integer> square : mobula.asCompleted(squares)) IO.println("got " + square.get());
     }
 
-    private static String ask(String mirror) throws InterruptedException {
-        if (mirror.equals("far")) Thread.sleep(Duration.ofHours(1));
-        return "the " + mirror + " mirror has answered";
-    }
-
-    private static void firstAnswer(Mobula mobula) {
-        TaskBuilder request = mobula.task().cpus(0.1);
-        var answers = List.of(request.submit(() -> ask("far")), request.submit(() -> ask("near")));
-
-        Ready<String> first = mobula.await(answers, 1, Duration.ofMinutes(5));
-        first.pending().forEach(ObjectRef::cancel);
-        for (ObjectRef<String> answer : first.ready()) IO.println(answer.get());
-    }
-
     private static void batches(Mobula mobula) {
         List<Integer> numbers = IntStream.range(0, 100_000).boxed().toList();
         List<Long> squares = mobula.map(numbers, n -> (long) n * n);
@@ -83,18 +62,6 @@ final class TaskCases {
 
     private static byte[] render(int frame) {
         return new byte[1_000 + frame % 2];
-    }
-
-    private static void window(Mobula mobula) {
-        var inFlight = new ArrayDeque<ObjectRef<byte[]>>();
-        long bytes = 0;
-        for (int i = 0; i < 1_000; i++) {
-            if (inFlight.size() == 16) bytes += inFlight.remove().get().length; // waits for the oldest task
-            int frame = i;
-            inFlight.add(mobula.submit(() -> render(frame)));
-        }
-        for (byte[] image : mobula.getAll(inFlight)) bytes += image.length;
-        IO.println("rendered " + bytes + " bytes");
     }
 
     static long sum(Mobula mobula, long from, long to) {
@@ -152,21 +119,10 @@ final class TaskCases {
         }
     }
 
-    private static void future(Mobula mobula) {
-        CompletableFuture<Integer> answer = mobula.submit(() -> 6 * 7).toCompletableFuture();
-        answer.thenAccept(value -> IO.println("the answer is " + value)).join();
-    }
-
     private static void isolated(Mobula mobula) {
         Isolation ownJvm = Isolation.process().heap(Bytes.gibi(2));
         ObjectRef<byte[]> image = mobula.task().isolated(ownJvm).submit(() -> render(7));
         image.get();
-    }
-
-    private static void changedCopy(Mobula mobula) {
-        var results = new ArrayList<Integer>();
-        mobula.submit(() -> results.add(42)).get(); // wrong: adds to the task's copy
-        IO.println("results: " + results);
     }
 
     private static void explain(Mobula mobula) {
