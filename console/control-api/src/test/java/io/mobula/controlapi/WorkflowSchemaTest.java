@@ -86,8 +86,9 @@ class WorkflowSchemaTest {
         var examples = new StringBuilder();
         for (String name : List.of("report.yaml", "refund.yaml", "release.yaml", "sales/sales.yaml"))
             examples.append(Files.readString(ROOT.resolve("examples/files").resolve(name)));
-        String[] parts =
-                Files.readString(ROOT.resolve("docs/workflow-files.md")).split("```yaml\n", -1);
+        String page = Files.readString(ROOT.resolve("docs/workflow-files.md"));
+        // The files from this heading on stand only in the manual.
+        String[] parts = page.substring(0, page.indexOf("\n## Loops\n")).split("```yaml\n", -1);
         assertTrue(parts.length > 1);
         for (int i = 1; i < parts.length; i++) {
             String block = parts[i].substring(0, parts[i].indexOf("```"));
