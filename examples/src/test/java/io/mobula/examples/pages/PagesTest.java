@@ -35,14 +35,12 @@ class PagesTest {
         "workflows.md, examples/src/main/java/io/mobula/examples/workflow/Main.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Tenants.java"
                 + " examples/src/main/java/io/mobula/examples/workflow/Sales.java",
-        "workflow-changes.md, examples/src/main/java/io/mobula/examples/workflow/Invoices.java",
+        "repairing-runs.md, examples/src/main/java/io/mobula/examples/workflow/Invoices.java",
         "notifications.md, examples/src/main/java/io/mobula/examples/workflow/Alerts.java",
         "triggers.md, examples/src/main/java/io/mobula/examples/workflow/Automation.java",
         "assets.md, examples/src/main/java/io/mobula/examples/workflow/Orders.java",
         "artifacts.md, examples/src/main/java/io/mobula/examples/workflow/Artifacts.java",
-        "arrow.md, examples/src/test/java/io/mobula/examples/arrow/Prices.java",
-        "spring-boot.md, examples/applications/spring-boot/src/main/java/shop/Quotes.java",
-        "kryo.md, runtime/kryo/src/test/java/io/mobula/kryo/ImageSerializer.java",
+        "maven.md, examples/applications/spring-boot/src/main/java/shop/Quotes.java",
         "testing.md, ml-lib/testkit/src/test/java/io/mobula/testkit/ReleaseTest.java"
                 + " ml-lib/testkit/src/test/java/io/mobula/testkit/TestKitTest.java"
     })
@@ -52,6 +50,7 @@ class PagesTest {
             source.append(Page.unindented(Files.readString(Page.ROOT.resolve(example))));
         List<String> fragments = Page.read("docs/" + page).blocks("java").stream()
                 .filter(block -> !block.contains("static void main("))
+                .filter(block -> !block.contains("ParallelModel")) // DJL is not among these examples
                 .map(Page::unindented)
                 .toList();
         assertFalse(fragments.isEmpty());
@@ -72,12 +71,12 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"maven.md, gradle/build.gradle.kts", "kotlin.md, kotlin/src/main/kotlin/shop/Orders.kt"})
-    void theKotlinOfAPageIsAFileOfItsExample(String page, String file) throws IOException {
+    @CsvSource({"0, gradle/build.gradle.kts", "1, kotlin/src/main/kotlin/shop/Orders.kt"})
+    void theKotlinOfAPageIsAFileOfItsExample(int block, String file) throws IOException {
         assertEquals(
                 Files.readString(Page.ROOT.resolve("examples/applications/" + file))
                         .strip(),
-                Page.read("docs/" + page).blocks("kotlin").getFirst().strip());
+                Page.read("docs/maven.md").blocks("kotlin").get(block).strip());
     }
 
     @Test
@@ -91,9 +90,11 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"serve.md, Moods.java", "serve-http.md, Notebook.java", "serve-keys.md, Shops.java"})
-    void theFirstProgramOfServeAnswersItsRequest(String name, String file, @TempDir Path folder) throws Exception {
-        Page page = Page.read("docs/" + name);
+    @CsvSource({"serve.md, '', Moods.java", "serve-http.md, '', Notebook.java", "serve.md, Routing by key, Shops.java"})
+    void aProgramOfServeAnswersItsRequest(String name, String heading, String file, @TempDir Path folder)
+            throws Exception {
+        Page whole = Page.read("docs/" + name);
+        Page page = (heading.isEmpty() ? whole : whole.from(heading)).firstSection();
         try (var terminal = Terminal.withTestClasses(folder)) {
             terminal.save(file, page.blocks("java").getFirst());
             terminal.runUntilShown(page.commands().get(0));
@@ -111,8 +112,8 @@ class PagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"from-ray.md", "from-airflow.md"})
-    void theProgramForUsersOfAnotherSystemCompiles(String page, @TempDir Path folder) throws IOException {
+    @ValueSource(strings = {"tasks.md", "from-airflow.md"})
+    void theFirstProgramOfAPageCompiles(String page, @TempDir Path folder) throws IOException {
         compile(
                 folder.resolve("Page.java"),
                 Page.read("docs/" + page).blocks("java").getFirst());
@@ -146,7 +147,7 @@ class PagesTest {
 
     @Test
     void theFileForUsersOfArgoAndKestraLoads(@TempDir Path folder) throws IOException {
-        String text = Page.read("docs/from-argo.md").blocks("yaml").getLast();
+        String text = Page.read("docs/from-airflow.md").blocks("yaml").getLast();
         Path file = Files.writeString(folder.resolve("nightly.yaml"), text);
         assertEquals("nightly", WorkflowFile.load(file).name());
     }
@@ -166,7 +167,11 @@ class PagesTest {
     /** The blocks are fragments: their statics become fields, and their other lines the body of a method. */
     @Test
     void theCodeOfTheProgramsPageCompiles(@TempDir Path folder) throws IOException {
-        List<String> blocks = Page.read("docs/programs.md").blocks("java");
+        Page page = Page.read("docs/programs.md");
+        List<String> arrow = page.from("Apache Arrow").firstSection().blocks("java");
+        List<String> blocks = page.blocks("java").stream()
+                .filter(block -> !arrow.contains(block))
+                .toList();
         assertFalse(blocks.isEmpty());
         for (String block : blocks) {
             var lines = block.lines()
@@ -183,6 +188,15 @@ class PagesTest {
                     }
                     """.formatted(lines.get(true), lines.get(false)));
         }
+    }
+
+    @Test
+    void theCodeAboutArrowIsPartOfItsExample() throws IOException {
+        Path example = Page.ROOT.resolve("examples/src/test/java/io/mobula/examples/arrow/Prices.java");
+        String source = Page.unindented(Files.readString(example));
+        Page section = Page.read("docs/programs.md").from("Apache Arrow").firstSection();
+        assertFalse(section.blocks("java").isEmpty());
+        for (String block : section.blocks("java")) assertTrue(source.contains(Page.unindented(block)), block);
     }
 
     private static void compile(Path file, String source) throws IOException {
