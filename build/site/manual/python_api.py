@@ -32,7 +32,7 @@ def page() -> GeneratedPage:
     text = (
         "# Python API\n\n"
         "These are the names that the package `mobula` exports. [Mobula from Python](python-client.md) and"
-        " [Tasks and actors in Python](python-tasks.md) explain them."
+        " [Tasks, actors and objects](tasks.md) explain them."
     )
     directives = [".. currentmodule:: mobula\n"]
     for name in names:

@@ -224,7 +224,7 @@ public enum ErrorCode {
     SNAPSHOT_TOO_LARGE(ValueException.class),
     /**
      * A needed class is not on the driver's class path, or has
-     * <a href="{@docRoot}/../workflow-changes.html#changed-classes">changed too much</a> for a stored value. Remedy:
+     * <a href="{@docRoot}/../repairing-runs.html#changed-classes">changed too much</a> for a stored value. Remedy:
      * Add it, or restore the field. Classes generated at run time cannot be sent.
      */
     CLASS_NOT_SHIPPED(CodeException.class),

@@ -13,7 +13,7 @@ public final class DjlException extends CodedException implements RestartAdvice 
     public enum Code {
         /**
          * The PyTorch engine is not on the class path, or its native library cannot be loaded. Remedy: Add the
-         * <a href="{@docRoot}/../djl.html#dependencies">three dependencies</a>, for the platform of the nodes.
+         * <a href="{@docRoot}/../train.html#dependencies">three dependencies</a>, for the platform of the nodes.
          */
         ENGINE_MISSING,
         /**

@@ -28,7 +28,7 @@ public final class SweepException extends CodedException {
         SWEEP_LOST,
         /**
          * The saved sweep has other code, data or settings, or more trials. Remedy: Choose
-         * <a href="{@docRoot}/../tune-saved.html#when-a-saved-sweep-has-changed">{@code ifChanged}</a>, undo the
+         * <a href="{@docRoot}/../tune.html#when-a-saved-sweep-has-changed">{@code ifChanged}</a>, undo the
          * change, or rename.
          */
         SWEEP_CHANGED,

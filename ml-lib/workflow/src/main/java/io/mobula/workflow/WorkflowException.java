@@ -29,7 +29,7 @@ public final class WorkflowException extends CodedException {
         STEP_OUTCOME_UNKNOWN,
         /**
          * A recorded step has other code or values, or is not reached. Remedy: Restore the code, or
-         * <a href="{@docRoot}/../workflow-changes.html#the-check-before-a-run-continues">choose a retry</a>.
+         * <a href="{@docRoot}/../repairing-runs.html#the-check-before-a-run-continues">choose a retry</a>.
          */
         STEP_CODE_CHANGED,
         /** The run has no such step. Remedy: See {@code mobula runs show RUN --all}. */
@@ -73,7 +73,7 @@ public final class WorkflowException extends CodedException {
         /**
          * Another project, cluster or Mobula folder uses the store, or this one never has; or the input of a run cannot
          * be read. Nothing was deleted. Remedy: Check the address. Give each its own store, or
-         * <a href="{@docRoot}/../folders.html#pruning">retire</a> the other one.
+         * <a href="{@docRoot}/../artifacts.html#pruning">retire</a> the other one.
          */
         STORE_NOT_PRUNED
     }

@@ -6,7 +6,7 @@
  * }
  *
  * <p>A cluster, or a Mobula folder, has one target. Events are made from the journal, so runs never wait for the
- * target. {@code docs/openlineage.md} lists the events and their facets.
+ * target. {@code docs/assets.md#openlineage} lists the events and their facets.
  */
 @NullMarked
 package io.mobula.notification.lineage;

@@ -133,7 +133,7 @@ final class HostSettings {
     private static void refuseIf(boolean isSet, String setting) {
         if (isSet)
             throw new CommandFailed(
-                    "A cluster of --hosts cannot apply %s. Remove it from --set and cluster.conf, or set the hosts up by hand (docs/hosts-by-hand.md)."
+                    "A cluster of --hosts cannot apply %s. Remove it from --set and cluster.conf, or set the hosts up by hand (docs/several-machines.md)."
                             .formatted(setting));
     }
 
