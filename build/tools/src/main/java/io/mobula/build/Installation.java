@@ -10,8 +10,8 @@ final class Installation {
             Usage: mobula install [MAVEN OPTION ...]
 
             Builds Mobula and installs it in the local Maven repository: io.mobula:mobula-api, mobula-ml, mobula-runtime,
-            mobula-control-api, mobula-kryo, mobula-s3, mobula-xgboost, mobula-djl, mobula-testkit and
-            mobula-spring-boot-starter with sources and Javadoc, and the BOM mobula-bom.
+            mobula-control-api, mobula-data, mobula-kryo, mobula-onnx, mobula-s3, mobula-xgboost, mobula-djl,
+            mobula-testkit and mobula-spring-boot-starter with sources and Javadoc, and the BOM mobula-bom.
             docs/maven.md shows how to use them.
 
             All options go to Maven. For example, -Dmaven.repo.local=FOLDER selects another repository.
@@ -21,8 +21,10 @@ final class Installation {
             "ml",
             "runtime",
             "control-api",
+            "data",
             "djl",
             "kryo",
+            "onnx",
             "s3",
             "xgboost",
             "testkit",
