@@ -49,6 +49,8 @@ class StepFailed(MobulaError):
 
     If a task has raised an exception that can be pickled, that is the `cause`. The failure is then also of its class,
     and has its other attributes.
+
+    A `StopIteration`, or an exception whose class allows no subclass, arrives only as a `StepFailed`.
     """
 
     cause: BaseException | None = None

@@ -56,7 +56,8 @@ public record ConnectOptions(
     public enum TaskOutput {
         /**
          * The program prints each line, with the task or actor that printed it in front. A line appears at most once;
-         * if there are too many lines, some are left out.
+         * if there are too many lines, some are left out. Threads that a task starts print under the task's name.
+         * {@link Mobula#close} waits up to 3 s for the last lines.
          */
         SHOWN,
         /** The program prints nothing of it. */

@@ -10,6 +10,9 @@ import java.util.Optional;
  * The GPUs that the node has given to the running task or actor. Pass {@link #numbers} to a library in this JVM, and
  * {@link #environment} to a process that you start yourself.
  *
+ * <p>Devices have the numbers of {@code nvidia-smi}. So that CUDA uses these numbers too, the command {@code mobula}
+ * sets {@code CUDA_DEVICE_ORDER=PCI_BUS_ID} unless that variable is set.
+ *
  * <p>Thread safety: immutable. {@link #current()} works on the same threads as {@link TaskContext#current()}.
  */
 public final class Gpus {

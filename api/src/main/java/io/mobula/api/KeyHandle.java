@@ -31,6 +31,9 @@ public interface KeyHandle<A> {
      * <p>Delivery: a key saves the call with its own state, and sends it then. A program waits for its sends when it closes
      * its session. If the call fails, its changes are undone, and it is repeated with growing pauses. Later calls overtake
      * it meanwhile.
+     *
+     * <p>The failed sends from one key to another are repeated in their order, but each may fail again. If the keys of
+     * one shard have 1,024 open calls to one key, their further sends to that key are slowed down.
      */
     void send(ActorAction<? super A> action);
 

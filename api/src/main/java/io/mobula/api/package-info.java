@@ -6,7 +6,8 @@
  *
  * <ul>
  *   <li>A <b>session</b>, {@link io.mobula.api.Mobula}, connects to the cluster that {@code MOBULA_ADDRESS} names.
- *       Without it, the session has one node in this JVM.
+ *       Without that variable, it connects to the hosts of {@code mobula cluster up --hosts}. If there are none, the
+ *       session has one node in this JVM.
  *   <li>A <b>task</b> is a lambda, its <b>body</b>, that runs on some node.
  *   <li>An <b>actor</b> is an object that lives on one node and keeps its state between calls. An
  *       {@link io.mobula.api.ActorHandle} calls it.
@@ -52,7 +53,7 @@
  *   <li><b>Work ends with its session</b>, except for detached actors.
  * </ul>
  *
- * <p>The manual has all options and limits in {@code docs/tasks.md}.
+ * <p>The manual has the common cases and the limits in {@code docs/tasks.md}.
  *
  * <h2>Implementation</h2>
  *

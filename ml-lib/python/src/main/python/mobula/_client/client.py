@@ -55,6 +55,8 @@ def connect(
 ) -> "Client":
     """Connects to a cluster. If none is named and none runs, starts one, which runs until `mobula cluster down`.
 
+    If the level of the root logger is below `WARNING`, the uploaded code gets that level too.
+
     Args:
         address: the URL of the control API, or `host:port` of a node. Default: MOBULA_ADDRESS, or else the cluster
             that runs from MOBULA_DIR or ~/.mobula.
@@ -91,7 +93,11 @@ class Client:
         return _jupyter.card(f"Mobula at {self.url}", self.url + "/")
 
     def start(self, workflow: Workflow[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Run[R]:
-        """Uploads the code and starts a new run. Returns when the run is on disk."""
+        """Uploads the code and starts a new run. Returns when the run is on disk.
+
+        Inputs are checked against the annotations str, int, float, bool, list and dict. A pickled input, such as a
+        tuple or a date, is not checked.
+        """
         require_workflow(workflow)
         try:
             return self._start_function(workflow, workflow.input(*args, **kwargs), quick="true")
@@ -106,7 +112,10 @@ class Client:
         return self._start_function(workflow, workflow.input(*args, **kwargs), key=key)
 
     def start_file(self, file: File, input: Mapping[str, object] | None = None, *, key: str | None = None) -> Run[Any]:
-        """Uploads a workflow file with its folder, and starts it."""
+        """Uploads a workflow file with its folder, and starts it.
+
+        The input is JSON, and may have NumPy's numbers. A tuple becomes a list, and a date or a path becomes a text.
+        """
         upload, name = self._locate(file)
         if input is not None:
             upload.files[INPUT_FILE] = json_file(to_json(dict(input), "The input", converts=True))
@@ -169,6 +178,10 @@ class Client:
         **options: object,
     ) -> Run[Any]:
         """Starts a sweep. The options are the keys of the step `sweep`, with `_` for `-`.
+
+        `mobula runs` lists the sweep `digits-1` a second time as `sweep.digits-1`, with its trials. The client accepts
+        both ids. A `choice` may be any literal, such as `(64, 64)`. `${{ … }}` stays plain text in `with_` and in a
+        `choice`.
 
         Args:
             function: without one, programs get the trials from `Run.ask`.

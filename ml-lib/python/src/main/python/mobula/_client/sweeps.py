@@ -89,7 +89,10 @@ class SweepCalls(abc.ABC):
             _send(self._api, sweep, "prune", trial=number)
 
     def copy_checkpoint(self, checkpoint: Mapping[str, Any], folder: str | os.PathLike[str]) -> Path:
-        """Downloads a sweep's checkpoint that is a folder into a new or empty folder, and returns its path."""
+        """Downloads a sweep's checkpoint that is a folder into a new or empty folder, and returns its path.
+
+        The disk needs room for twice the size of the checkpoint.
+        """
         sweep, trial, digest = _address_of(checkpoint)
         target = Path(folder).absolute()
         target.mkdir(parents=True, exist_ok=True)

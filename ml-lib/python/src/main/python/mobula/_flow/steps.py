@@ -25,6 +25,8 @@ class Steps:
 
     After a crash or a long wait the workflow's function runs again from its beginning, and each finished step returns
     its recorded result. So the code between steps must do the same each time.
+
+    The run's log leaves out the lines that such a replay prints again.
     """
 
     def __init__(self, run_id: str, options: Options | None = None, changed: ChangedGlobals | None = None) -> None:

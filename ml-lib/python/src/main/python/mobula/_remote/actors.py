@@ -182,6 +182,8 @@ class ActorHandle(Constant):
     """Its attributes are the actor's methods. The actor ends with its last handle, unless it is detached.
 
     Each handle also has Ray's `__ray_ready__`, `__ray_call__` and `__ray_terminate__`.
+
+    A detached actor without a name gets the name of its class with a random suffix.
     """
 
     def __init__(self, actor: _Actor) -> None:

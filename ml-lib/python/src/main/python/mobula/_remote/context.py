@@ -131,7 +131,10 @@ def get_runtime_context() -> RuntimeContext:
 
 
 def exit_actor() -> NoReturn:
-    """Ends the actor whose method runs. It does not restart. A key is deleted, and its call returns None."""
+    """Ends the actor whose method runs. It does not restart. A key is deleted, and its call returns None.
+
+    The other running coroutines of an actor end with it, and their calls fail.
+    """
     if "actor" not in _context():
         raise TypeError("exit_actor() works only inside an actor")
     if turn := caller.key_turn():

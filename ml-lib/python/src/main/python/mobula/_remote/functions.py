@@ -27,6 +27,9 @@ def remote(target: Any = None, /, **given: Any) -> Any:
     """Makes a function a remote function, and a class an actor class. Write `@remote` or `@remote(num_cpus=2)`.
 
     As in Ray, the attribute `__ray_invocation_decorator__` of a function or method wraps its `.remote` in the caller.
+
+    A task can give its classes to a child process of `multiprocessing`, and its functions as the `target` or `args` of
+    a `Process`. A function for a pool of child processes must be in a module that they can import.
     """
     if target is None:
         return lambda decorated: remote(decorated, **given)

@@ -19,7 +19,13 @@ _Next = Callable[[], "tuple[ObjectRef[Any], bool] | None"]
 
 
 class ObjectRefGenerator(RefStream):
-    """Gives a ref for each yielded value. If the generator fails, the last ref has its exception."""
+    """Gives a ref for each yielded value. If the generator fails, the last ref has its exception.
+
+    It also works with `async for` and `wait`. The task runs ahead of its reader by at most 100,000 values or 256 MiB.
+    The option `_generator_backpressure_num_objects` lowers that count.
+
+    With `num_returns="dynamic"`, a call returns one ref instead, whose value has the refs of all yielded values.
+    """
 
     def __init__(self, held: Held) -> None:
         self._held = held

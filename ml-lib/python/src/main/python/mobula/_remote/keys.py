@@ -42,7 +42,12 @@ class ActorsByKey(Constant):
     _given: Given = dataclasses.field(default_factory=dict, repr=False, compare=False)
 
     def define(self, kind: type[state.Restorable], /, *args: Any, **kwargs: Any) -> ActorsByKey:
-        """Makes a new version, which takes over the saved state. A key wakes as `kind(key, *args, **kwargs)`."""
+        """Makes a new version, which takes over the saved state. A key wakes as `kind(key, *args, **kwargs)`.
+
+        For each name, a node starts up to one worker per CPU. If a worker dies, its running calls are repeated in up to
+        16 separate workers. A call fails when it has twice lost a worker that it had alone. Its key then keeps a
+        separate worker for an hour.
+        """
         _check_class(kind, args, kwargs)
         connection, given = current(), self._given
         if "max_memory" in given and not _are_nodes_upgraded():

@@ -24,6 +24,8 @@ def map(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> list
     change the variables that it uses. The options are those of tasks, such as `num_cpus`.
 
     The exception of the first item that fails is raised as `get` raises it, with the attribute `item_index`.
+
+    If an item is a ref, the function gets the ref, and not its value.
     """
     task = _task_for_batches(function, given)
     return list(ParallelMap(Source(items), task, _size(items)).results())

@@ -62,6 +62,9 @@ def init(
     `runtime_env`, and for an embedded node `num_cpus`, `num_gpus`, `resources` and `object_store_memory`. As a context
     manager, the result calls `shutdown`. Its item `"address"` is the cluster's address, or `"local"`.
 
+    `log_to_driver=False` hides the output of Python workers, and Mobula's warnings. With `include_dashboard=True` or a
+    `dashboard_port`, an embedded node serves the dashboard. `object_store_memory` is 30 % of the memory by default.
+
     These options of Ray work too:
 
     - `ignore_reinit_error=True` lets a second `init` do nothing.

@@ -28,6 +28,10 @@ class Restorable(abc.ABC):
 
     A static method `migrate_state(stored)` may convert a state that no longer fits its classes. It gets a dict for each
     object of your own classes, and a name for each member of your enums. `restore` gets its result.
+
+    Mobula compares the fields of each saved class with those of its new version. The fields are its annotations, its
+    `__slots__` and the attributes that its methods assign. If an annotation has changed, the saved value must fit it,
+    and so must each item of a collection. A saved `None` is checked only if the earlier annotation allowed it.
     """
 
     __slots__ = ()

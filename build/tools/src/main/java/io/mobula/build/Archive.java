@@ -17,6 +17,9 @@ final class Archive {
                   --with MODULES  Also pack these optional modules for `mobula --with`, such as data,s3.
                   --wheels        Write wheels for Python instead, each small enough for PyPI. It needs python3 with pip.
                                   To install them: pip install FOLDER/mobula*.whl
+                                  To remove them: pip uninstall mobula mobula-part-{libraries,java,caches}
+                                  Their Java runtime cannot open windows or play sound, and lacks tools such as jshell.
+                                  If jlink fails, the wheels have no Java runtime.
             """;
     private static final String README = """
             # Mobula VERSION

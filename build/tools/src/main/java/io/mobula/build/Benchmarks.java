@@ -42,6 +42,10 @@ final class Benchmarks {
                                    --only hosts measures how a program's files reach three hosts. It needs root.
                                    --only growth measures rates on 1 to 16 nodes with limited links. It needs the user
                                    namespaces of Linux, and the commands ip, tc, unshare and nsenter.
+                                   Further names are "continued run" (the replay of 4,900 steps), pages (the requests of
+                                   the dashboard), "short commands" (a map of 10,000 commands), renamed (the trigger of
+                                   a renamed file), folders (a new file in a versioned folder) and "embeddings: first"
+                                   (the first answer of that service).
                   --systems NAME,...
                                    With --only remote, measure these systems: embedded, cluster, plain and ray. Plain Python has
                                    a process pool. Default: all but ray.

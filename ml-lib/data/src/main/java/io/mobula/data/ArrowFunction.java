@@ -20,6 +20,8 @@ public interface ArrowFunction extends Serializable {
     /**
      * Both batches are closed after the call, so keep none of their vectors.
      *
+     * <p>To keep a column, move it with {@code makeTransferPair(target).transfer()}. A UUID is text here.
+     *
      * @param in a copy of all columns of some rows
      * @param out an empty vector for each column of the result. A value that is not set is null
      * @return the number of rows in {@code out}

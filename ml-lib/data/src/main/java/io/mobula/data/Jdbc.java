@@ -14,6 +14,14 @@ import java.io.Serializable;
  *
  * <p>It holds only the name of the password, so no plan, message or journal has the password itself.
  *
+ * <p>Some columns get their type from their values. A decimal without a stated scale is {@code DECIMAL(38,10)} if its
+ * values fit. Otherwise it gets the scale 20, or the nearest one that fits. If the values of a column of SQLite do not
+ * fit its declared type, it gets the first type that they fit: {@code BIGINT}, {@code DOUBLE}, {@code DECIMAL(38,10)},
+ * {@code VARCHAR} or {@code BLOB}.
+ *
+ * <p>MySQL's {@code YEAR}, and its {@code BIT} with several bits, are integers. For Snowflake, Mobula sets the
+ * session's {@code TIME_OUTPUT_FORMAT} to nine digits for fractions of a second.
+ *
  * <p>Thread safety: immutable.
  */
 @CheckReturnValue

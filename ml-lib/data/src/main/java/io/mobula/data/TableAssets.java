@@ -31,6 +31,8 @@ public final class TableAssets {
     /**
      * In a step, the data that the step reads, with the rows of all its input partitions in their order. Elsewhere, the
      * version that is the newest when an action begins; of an asset with partitions, all those that are made.
+     *
+     * <p>A column without values takes the type that the other partitions have. Until then its type is {@code NULL}.
      */
     public static DataTable read(String asset) {
         return DataTable.from(new AssetSource(asset, AssetData.of(asset)));

@@ -10,6 +10,9 @@ import java.util.Map;
  * A Python object in a process of its own that maps the batches of a table. {@link PythonProject#batches} makes it for
  * a pool of {@code mobula-data}.
  *
+ * <p>The columns of a result may be Arrow's arrays, lists, NumPy's arrays or PyTorch's tensors. An array with two
+ * dimensions is a column such as {@code FLOAT[384]}. Batches and results are copied between the JVM and Python.
+ *
  * <p>Thread safety: one batch at a time.
  */
 public final class PythonBatches implements AutoCloseable {

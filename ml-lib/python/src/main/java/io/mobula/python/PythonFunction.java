@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The class of the result decides how it travels. A {@link PythonValue} takes any object. A record, a number, a map or
  * an array is bound as JSON would be. {@code Object} keeps plain values plain, and makes a {@code PythonValue} of others.
  *
+ * <p>An {@code async def} is awaited. Printed lines go to the task's output. Files that a task keeps open are flushed
+ * when it returns.
+ *
  * <p>Failure: {@link PythonException}. If the worker's process dies, the task counts as lost and runs again.
  *
  * @param source for Mobula's own modules

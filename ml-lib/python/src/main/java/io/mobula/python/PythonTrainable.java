@@ -63,6 +63,9 @@ public final class PythonTrainable implements PreparedTrainable<Map<String, Obje
     /**
      * Gives each trial a run on an MLflow server, in the experiment with the name of the sweep. The run gets the
      * configuration, the reports, and all that the function logs with MLflow's own client.
+     *
+     * <p>A trial keeps its run after a pause or a crash, and gets a new run when its configuration changes. The status
+     * is {@code FAILED} after an exception, and {@code KILLED} after a cancel.
      */
     public PythonTrainable mlflow(URI server) {
         return tracked(server, Optional.empty());

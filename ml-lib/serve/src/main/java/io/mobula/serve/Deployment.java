@@ -91,6 +91,9 @@ public final class Deployment<A> {
     /**
      * Gives each key its own object, such as a model for each customer. The factory runs at the first request of a key on a replica, and reads {@link ReplicaContext#key}. Each request needs a key, from {@link #key} or {@link Handle#withKey}.
      *
+     * <p>The factory continues when its requests time out. After a failure, the next request tries again. A batch
+     * contains only one key.
+     *
      * <p>Failure: if the factory throws an exception, only the requests that wait for that object fail. An update can neither add nor remove this option.
      *
      * @param maxObjects with this many objects, a replica drops the one that was used longest ago, when no request uses it. It closes an {@code AutoCloseable}
@@ -103,6 +106,9 @@ public final class Deployment<A> {
      * Runs this version beside the one that serves, and lets it answer a random share of the requests. It gets the same share of its replicas, and at least one. {@link Serve#promote} and {@link Serve#rollback} end this state.
      *
      * <p>Until then, the routes and limits of the version that serves apply. If none serves, this option has no effect. Replaces {@link #shadow}.
+     *
+     * <p>Another deploy or a removal cancels the run {@code rollout.NAME}, unless this version has replaced the old
+     * one.
      *
      * @param percent from 1 to 99
      */
@@ -206,6 +212,9 @@ public final class Deployment<A> {
      * Sets how often a request is sent to another replica after its replica was lost and may already have run it. Default 3.
      *
      * <p>With the default a request can run more than once, which does no harm to inference. Set 0 for requests that must not run twice.
+     *
+     * <p>After a crash, the replica's requests run again one at a time, for at most 10 s or half of the timeout. This
+     * search ends earlier if the queue is more than half full. The remaining requests then run together.
      */
     public Deployment<A> maxRetries(int count) {
         return with(o -> o.retries = atLeast(0, "maxRetries", count));
@@ -248,6 +257,12 @@ public final class Deployment<A> {
 
     /**
      * Limits the time from a request's arrival to its answer. Default 60 s.
+     *
+     * <p>A health check gets this time too, but at least 10 s. In an idle replica it gets only 10 s. In Python, a
+     * request that waits behind one call for 2 s may go to another replica.
+     *
+     * <p>If no replica has been ready for this whole time, HTTP requests get 503 at once, unless the deployment scales
+     * to zero.
      *
      * <p>Failure: after this time an HTTP client gets status 504, and a call through a {@link Handle} fails with {@code TaskTimedOutException}.
      */

@@ -53,7 +53,10 @@
  *   <li><b>Routes are open</b> to everyone who reaches the listener, unless the deployment has a token.
  * </ul>
  *
- * <p>{@link io.mobula.serve.WebRequest} and {@link io.mobula.serve.WebResponse} give a route the headers and the status. The manual has all options and limits in {@code docs/serve.md} and the pages that it names.
+ * <p>{@link io.mobula.serve.WebRequest} and {@link io.mobula.serve.WebResponse} give a route the headers and the
+ * status.
+ *
+ * <p>The manual has the common cases and the limits in {@code docs/serve.md} and the pages that it names.
  *
  * <h2>Implementation</h2>
  *

@@ -53,7 +53,7 @@
  *       {@link io.mobula.train.Trainer#detached} hands it to the cluster.
  * </ul>
  *
- * <p>The manual has all options and limits in {@code docs/train.md}.
+ * <p>The manual has the common cases and the limits in {@code docs/train.md}.
  *
  * <h2>Implementation</h2>
  *

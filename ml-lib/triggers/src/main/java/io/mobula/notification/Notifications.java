@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * <p>Delivery: at least once and in order, with up to 30 attempts in about four hours. After five messages in a short
  * time, a rule sends one summary a minute.
  *
+ * <p>The pause after a failed attempt is 5 s, and doubles up to 10 min. A message that the receiver refuses for its
+ * content, as with status 400, 413 or 422, gets only 3 attempts. A summary has up to 1,000 events.
+ *
  * <p>Failure: {@link NotificationException} with {@code NOTIFICATION_UNKNOWN} for a name that no notification has.
  * Thread safety: any thread.
  */

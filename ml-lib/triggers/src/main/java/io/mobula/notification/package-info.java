@@ -39,7 +39,7 @@
  *   <li><b>Many events at once become summaries</b>: after five messages, one a minute.
  * </ul>
  *
- * <p>The manual has all options and limits in {@code docs/notifications.md}.
+ * <p>The manual has the common cases and the limits in {@code docs/notifications.md}.
  *
  * <h2>Implementation</h2>
  *

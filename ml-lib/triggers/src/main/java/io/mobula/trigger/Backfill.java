@@ -30,6 +30,9 @@ public final class Backfill {
     /**
      * The times or partitions that get a run. With each choice, one whose run is under way is included: the backfill counts the
      * end of that run or, if it has another input, starts its own afterwards. {@link #ALL} does that also for another version.
+     *
+     * <p>The runs of a trigger that was renamed or removed count if they have the backfill's input. In a workflow with
+     * several schedules, they must also have the exact time.
      */
     public enum Only {
         /** All, also those that have succeeded before. */

@@ -25,7 +25,13 @@ public record TriggerStatus(
     public enum State {
         ACTIVE,
         PAUSED,
-        /** Its causes come faster than its runs end, so they start late or are skipped. The problem says more. */
+        /**
+         * Its causes come faster than its runs end, so they start late or are skipped. The problem says more.
+         *
+         * <p>A schedule is behind if two times wait, or the newest has waited for a minute. Another trigger is behind
+         * if ten causes wait, or the newest has waited for an hour. Any trigger is behind if it has skipped ten causes
+         * in a row for a run that has still not ended.
+         */
         BEHIND,
         /** It has any other problem. */
         PROBLEM

@@ -48,7 +48,7 @@
  *       missed time runs. {@code overlap} and {@code missed} change that.
  * </ul>
  *
- * <p>The manual has all options and limits in {@code docs/triggers.md}.
+ * <p>The manual has the common cases and the limits in {@code docs/triggers.md}.
  *
  * <h2>Implementation</h2>
  *

@@ -104,6 +104,8 @@ public final class Results<C, M> {
     /**
      * Writes a CSV file (RFC 4180) with one line for each trial, in the order of their numbers. The columns are the trial's status, its configuration and its last metrics. Components of inner records have names such as {@code config.optimizer.momentum}, and are
      * empty for trials without them.
+     *
+     * <p>A text that a spreadsheet would run as a formula gets an apostrophe in front.
      */
     public void toCsv(Path file) throws IOException {
         ResultFiles.csv(all, file);

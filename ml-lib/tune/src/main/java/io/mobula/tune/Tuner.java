@@ -300,6 +300,9 @@ public final class Tuner<C, M> {
      * <p>Each trial remembers what it ran with. So {@code REPEAT} runs only the trials that the change affects, and {@code KEEP} is needed at every start that has trials of earlier code. {@code KEEP} cannot accept other settings.
      *
      * <p>With {@code REPEAT}, a step that {@link Run#retryFrom} names continues its earlier sweep, and starts no new one.
+     *
+     * <p>A file that a trial has opened counts as an output, and so as no change, if it changes before a trial has
+     * ended with it.
      */
     public Tuner<C, M> ifChanged(IfChanged choice) {
         return resume().with(o -> o.ifChanged = choice);
@@ -316,6 +319,9 @@ public final class Tuner<C, M> {
 
     /**
      * Like {@link #resume}, but the cluster runs the sweep, so it continues when this program ends. If it is already running detached with the same number of trials, this program only watches it.
+     *
+     * <p>If the process of the sweep dies, the trials on other nodes continue. The sweep assigns each trial to a node.
+     * If other work keeps that node full for 5 s, the trial may run on any node.
      *
      * <p>Failure: the start throws {@code IllegalStateException} without a cluster, or with a {@link #listener}.
      */

@@ -55,7 +55,7 @@
  *       {@link io.mobula.tune.Tuner#detached} hands it to the cluster.
  * </ul>
  *
- * <p>The manual has all options and limits in {@code docs/tune.md}.
+ * <p>The manual has the common cases and the limits in {@code docs/tune.md}.
  *
  * <h2>Implementation</h2>
  *

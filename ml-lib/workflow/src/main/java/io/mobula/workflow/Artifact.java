@@ -136,7 +136,11 @@ public final class Artifact<T> {
         return file;
     }
 
-    /** The latest step that has saved these contents, even if its run was deleted. Empty if the store names none. */
+    /**
+     * The latest step that has saved these contents, even if its run was deleted. Empty if the store names none.
+     *
+     * <p>It reads the file {@code HASH.producer.json} beside the artifact.
+     */
     public Optional<Producer> producer() throws IOException {
         return ProducerFile.read(this);
     }

@@ -28,6 +28,6 @@ public enum Join {
     NONE_FAILED_ONE_SUCCEEDED,
     /** All have succeeded or failed. */
     NONE_SKIPPED,
-    /** At once. */
+    /** At once. The step waits for no other step, so it handles no failure. */
     ALWAYS
 }

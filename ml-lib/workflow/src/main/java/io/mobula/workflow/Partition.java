@@ -48,6 +48,9 @@ public final class Partition {
      * The partitions that the running step reads of an input, in their order: the version of each key. The step itself
      * needs no partition.
      *
+     * <p>An earlier step of the run may have made or read partitions of the same asset. If those partitions have
+     * changed since, the result of this step is stale at once.
+     *
      * <p>Failure: {@link IllegalStateException} if the step has no such input with partitions.
      */
     public static SequencedMap<String, String> inputs(String asset) {

@@ -46,7 +46,12 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
         return change(policy -> policy.withDeadline(Durations.check("A deadline", limit)));
     }
 
-    /** The step waits for a slot of the pool. {@link #priority} and then {@link #poolKey} decide which step gets the next one. */
+    /**
+     * The step waits for a slot of the pool. {@link #priority} and then {@link #poolKey} decide which step gets the
+     * next one.
+     *
+     * <p>A block's own {@code onFailure} and {@code andFinally} steps run without its slot.
+     */
     public S pool(Pool pool) {
         return change(policy -> policy.withPool(pool.limit()));
     }
@@ -54,6 +59,8 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
     /**
      * Names the tenant, or any other group, for which this step and the steps within it wait for pools. Among steps of
      * one priority the keys take turns, so that a key with many steps does not keep the others waiting.
+     *
+     * <p>The key has no effect on the wait for CPUs and other resources.
      *
      * @param key up to 200 characters. Steps without a key share the empty one
      */

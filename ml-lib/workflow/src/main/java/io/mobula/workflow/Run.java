@@ -231,6 +231,9 @@ public final class Run<O extends @Nullable Object> {
      * Like {@link #retry}, but a step that has failed or was cancelled does not run again: it counts as succeeded. It has no result,
      * so a step or plain code that reads one fails. {@link #retryFrom} takes the mark back.
      *
+     * <p>If the step gives the result of a map's item, the map has no result either. Plain code continues past a marked
+     * task only if its body returns nothing.
+     *
      * @param step a path, or one without numbers for all its items and uses that have not succeeded
      * @param reason one line of up to 200 characters, which stays in the run's history
      */

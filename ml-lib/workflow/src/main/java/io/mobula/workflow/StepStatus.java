@@ -6,6 +6,9 @@ import java.time.Instant;
 /**
  * The state of a step at one moment.
  *
+ * <p>The reason for a cache miss compares 16 bits of a hash for each part of the key, so it overlooks one change in
+ * 65,536. The cache itself compares the whole key.
+ *
  * @param path for example {@code fit[2]/train}; the third use of a name in plain code is {@code train#3}
  * @param attempts the number of attempts so far
  * @param since when the step entered its state

@@ -103,6 +103,8 @@ public final class VersionedFolder {
     /**
      * The files from which {@linkplain Partitions#files steps for each file} have made a file of the newest commit.
      *
+     * <p>It does not list the folders that a step only names with {@code reads}.
+     *
      * <p>Failure: {@link NoSuchFileException} if there is none at this path.
      */
     public FileLineage lineage(String path) throws IOException {

@@ -103,6 +103,8 @@ public final class Workflows {
     /**
      * Sets the value of {@code w.interval()} in new runs. Default: the last interval of the workflow's schedule that is
      * complete at the run's time. A workflow in Java has that default only in a program that has registered it.
+     *
+     * <p>A paused schedule counts too. If the workflow has several schedules, they must agree on the interval.
      */
     @CheckReturnValue
     public Workflows interval(RunInterval interval) {
@@ -280,6 +282,8 @@ public final class Workflows {
     /**
      * Replays a run with this workflow's code, and tells whether they fit. The code between steps runs in this process.
      * No body runs, and the run does not change.
+     *
+     * <p>Items of a map that are nested too deep to be saved are not compared.
      *
      * <p>Failure: {@code RUN_UNKNOWN} if the workflow has no such run.
      */

@@ -49,7 +49,7 @@
  *       continues at the next {@code startOnce} with its key.
  * </ul>
  *
- * <p>The manual has all options and limits in {@code docs/workflows.md}.
+ * <p>The manual has the common cases and the limits in {@code docs/workflows.md}.
  *
  * <h2>Implementation</h2>
  *

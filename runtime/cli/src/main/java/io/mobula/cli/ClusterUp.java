@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
             "Each node is a JVM of its own. The command creates the cluster if DIR has none, starts the nodes, and"
                     + " returns when they have joined and stored runs and deployments answer. A supervisor process"
                     + " stays in the background and"
-                    + " restarts a node that dies, at most 3 times in 60 seconds. Logs are in DIR/logs. To change"
+                    + " restarts a node that dies, at most 3 times in 60 seconds. A node that was declared dead"
+                    + " is always restarted. Logs are in DIR/logs. To change"
                     + " settings for all nodes, edit DIR/cluster.conf or use --set.",
             "",
             "With --hosts, the command logs in with your ssh, copies Mobula and Java, and starts one node on each host. Programs on this machine then use that cluster. Run the command again to add a host, to start stopped nodes, or to continue after a failure. See docs/several-machines.md."
@@ -56,7 +57,8 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
 
     @Option(
             names = "--at-boot",
-            description = "For hosts: add a line to each crontab that starts the node after a reboot.")
+            description = "For hosts: add a line to each crontab that starts the node after a reboot."
+                    + " `mobula cluster down` removes the line.")
     private boolean startsAtBoot;
 
     @Option(
@@ -96,8 +98,9 @@ final class ClusterUp extends Subcommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             converter = TimeOption.class,
-            description =
-                    "Longest wait for stored runs and deployments after the nodes have joined, such as 30s. After it the command exits with 1, and the start continues. Default: 2m.")
+            description = "Longest wait for stored runs and deployments after the nodes have joined, such as 30s."
+                    + " After it the command exits with 1, and the start continues. With 0s it does not wait."
+                    + " Default: 2m.")
     private Duration wait = Duration.ofMinutes(2);
 
     @Option(names = "--foreground", description = "Run in the foreground. Ctrl-C stops the cluster.")

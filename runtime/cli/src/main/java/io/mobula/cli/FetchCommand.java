@@ -15,7 +15,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copy the files of a job into its project.",
             "",
-            "Run it in the project. It also works while the job runs. If you have changed a file too, the job's version is put beside yours. After the job's end, the node then deletes its copy."
+            "Run it in the project. It also works while the job runs. If you have changed a file too, the job's version is put beside yours. After the job's end, the node then deletes its copy.",
+            "",
+            "The node keeps its copy if the job has left lasting work, or files that do not travel."
         },
         footer = {
             "",

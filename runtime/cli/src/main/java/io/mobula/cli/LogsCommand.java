@@ -26,7 +26,10 @@ import picocli.CommandLine.Parameters;
             "",
             "For a submitted job: the output of its main program, with the lines that its tasks and actors printed. The node that ran the job keeps the latest 64 MiB. For a node: its own log, the latest 16 MiB.",
             "",
-            "The output of tasks and actors is also kept on the nodes where they ran, 16 MiB for each job. Use --tasks to see it from all nodes, a node's name with --job to see it from one node, or an actor's name to see the output of that actor."
+            "The output of tasks and actors is also kept on the nodes where they ran, 16 MiB for each job. Use --tasks to see it from all nodes, a node's name with --job to see it from one node, or an actor's name to see the output of that actor.",
+            "",
+            "In a node's data folder, jobs/JOB/output has the output of a submitted job."
+                    + " The folder output has that of tasks and actors, and the folder log has the node's own log."
         },
         footer = {
             "",

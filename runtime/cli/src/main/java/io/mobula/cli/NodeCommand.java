@@ -18,6 +18,8 @@ import picocli.CommandLine.Option;
             "",
             "Use this command for a cluster of several machines, for example under systemd or in a container. For a cluster on one machine, use `mobula cluster up`, which starts all nodes. "
                     + "SIGTERM drains the node and stops it within node.termination-grace. A second SIGTERM or Ctrl-C stops it at once."
+                    + " A SIGTERM within a second of the first one does not count."
+                    + " If an executor gets SIGTERM and its node does not, the executor exits after 15 s."
         })
 final class NodeCommand extends Subcommand implements Callable<Integer> {
     @Option(

@@ -49,7 +49,9 @@ paths:
           schema: { type: string, enum: [stop, keep, repeat] }
         - name: quick
           in: query
-          description: Lets a new run of a Python function without a key start without a job. The answer then has no `id`.
+          description: >-
+            Lets a new run of a Python function without a key start without a job. The answer then has no `id`.
+            The input must be in the entry `.mobula-input.json`, and not in the parameter `input`.
           schema: { type: boolean }
         - name: source
           in: query

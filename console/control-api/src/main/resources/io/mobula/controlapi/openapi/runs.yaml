@@ -100,7 +100,8 @@ paths:
       summary: Wait until an answer about runs, sweeps or training runs is outdated
       description: >-
         Follows the feed of run events, and the logs of steps, trials and training steps. It says only which runs have changed,
-        so that a view can load them again.
+        so that a view can load them again. A busy run changes all the time, so a client should pause after each answer
+        that has changes.
       x-role: viewer
       parameters:
         - name: after

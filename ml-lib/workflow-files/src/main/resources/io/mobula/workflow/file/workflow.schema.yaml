@@ -30,7 +30,11 @@ properties:
             description: {type: string, description: Explains the input in forms.}
             default: {description: "The value if none is given; null makes the input optional."}
   vars: {type: object, propertyNames: *name, description: Named values. Expressions read them as vars.NAME.}
-  zone: {type: string, description: "The time zone of dates and cron expressions. Default: UTC."}
+  zone:
+    type: string
+    description: >-
+      The time zone of dates and cron expressions. Default: the zone of the file's cron triggers if all have the same,
+      else UTC. In this comparison, a trigger that names no zone has UTC.
   class-path: {$ref: "#/definitions/texts", description: The jars with the records of the steps "java".}
   catalog:
     description: The locations of assets, or the name of a file that has them.
@@ -338,7 +342,11 @@ definitions:
         additionalProperties: false
         properties:
           workflow: {$ref: "#/definitions/text", description: The name of the workflow.}
-          step: {$ref: "#/definitions/text", description: "The path of a task of that run. Its success ends the wait."}
+          step:
+            $ref: "#/definitions/text"
+            description: >-
+              The path of a task of that run. Its success ends the wait. If the task fails or is skipped, the run counts
+              as failed when it has ended.
           scheduled: {type: string, description: "A date, or an exact time. Default: the date of this run."}
           ends:
             description: "The ends of the run that count. Default: succeeded."
