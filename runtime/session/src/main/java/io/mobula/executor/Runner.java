@@ -37,6 +37,9 @@ public final class Runner {
     /** The interval of the monitor while the queue stays empty. Each tick interrupts a body if all CPUs are busy. */
     private static final long SLOW_TICK_NANOS = 4 * TICK_NANOS;
 
+    /** A longer body counts as this long, so that the average soon forgets it. */
+    private static final long LONG_BODY_NANOS = 10 * TICK_NANOS;
+
     /** From this number of workers on, another is woken only after a delay, and only if a CPU is free. */
     private static final int MANY_WORKERS = 64;
 
@@ -82,6 +85,9 @@ public final class Runner {
     private final AtomicInteger count = new AtomicInteger();
     /** The number of started bodies. Approximate, because increments are not atomic. */
     private volatile long begun;
+
+    /** A moving average over about 16 bodies. Approximate, because threads update it without a lock. */
+    private long meanBodyNanos;
 
     /** Set by the monitor to ask one worker to sleep. */
     private volatile boolean oneShouldSleep;
@@ -195,7 +201,15 @@ public final class Runner {
         } finally {
             run.end();
         }
-        if (task != null && outcome != null) ended.ended(task, outcome, start, System.nanoTime());
+        if (task == null || outcome == null) return;
+        long end = System.nanoTime();
+        meanBodyNanos += (Math.min(end - start, LONG_BODY_NANOS) - meanBodyNanos) / 16;
+        ended.ended(task, outcome, start, end);
+    }
+
+    /** Whether the recent bodies have taken more than a tick on average. */
+    public boolean hasLongBodies() {
+        return meanBodyNanos > TICK_NANOS;
     }
 
     public void close() {

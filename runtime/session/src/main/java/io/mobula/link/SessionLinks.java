@@ -128,6 +128,12 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
         return true;
     }
 
+    @Override
+    public void flushTo(ProcessId owner) {
+        MessageChannel channel = accepted.get(owner);
+        if (channel != null) channel.session.settle(true);
+    }
+
     private MessageChannel dialed(ProcessId peer) {
         MessageChannel known = dialed.get(peer);
         return known != null ? known : dialed.computeIfAbsent(peer, this::dial);

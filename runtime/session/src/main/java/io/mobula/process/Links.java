@@ -27,6 +27,9 @@ public interface Links {
      */
     boolean send(ProcessId to, Message message);
 
+    /** Writes the messages for an owner now. Otherwise they may wait a moment for further ones. Never blocks. */
+    default void flushTo(ProcessId owner) {}
+
     /**
      * Reads messages from {@code peer} on this thread until {@code done} holds.
      *

@@ -179,6 +179,8 @@ public final class LocalProcess implements AutoCloseable {
         watch.ran(task, outcome, startNanos, endNanos);
         core.host().accept(new HostEvent.BodyEnded(task, outcome, endNanos - startNanos));
         overdue.ended(task);
+        // Long bodies fill no batch. A monitor that wrote their results would interrupt them at each of its ticks.
+        if (runner.hasLongBodies()) links.flushTo(task.owner);
     }
 
     /** An object of a higher layer that exists once in this process. It is made at the first request for its key. */

@@ -374,6 +374,11 @@ abstract sealed class SocketSession implements Session permits DialedSession, Ac
         return dirty;
     }
 
+    /** Whether frames are unwritten, and no thread is writing them. */
+    final boolean needsWriter() {
+        return dirty && !writing.isLocked();
+    }
+
     final long frameCount() {
         synchronized (outbound) {
             return outbound.sent() + inbound.received();
