@@ -1,5 +1,6 @@
 """The trials of a client's sweep import the script anew: its command line, and the globals that they read."""
 
+import ast
 import json
 import os
 import subprocess
@@ -34,6 +35,8 @@ import os, sys
 from mobula._settings import start
 from mobula._worker import trial
 start.restore(os.getcwd())
+"""
+CHECK = """
 trial.check("job:objective", [])
 print(sys.modules["job"].objective(None))
 """
@@ -58,13 +61,13 @@ def upload(project, server, monkeypatch):
 
 @pytest.fixture
 def in_worker(tmp_path):
-    def in_worker(files):
+    def in_worker(files, code=CHECK):
         for name, content in files.items():
             (tmp_path / "worker" / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / "worker" / name).write_bytes(content)
         environment = os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parent.parent)}
         return subprocess.run(
-            [sys.executable, "-c", WORKER],
+            [sys.executable, "-c", WORKER + code],
             cwd=tmp_path / "worker",
             env=environment,
             capture_output=True,
@@ -145,6 +148,24 @@ def test_a_module_that_the_program_has_not_imported_is_checked_too(project, serv
     )
 
     assert ("another value of job.X" in in_worker(server.to("/definitions")[-1].files()).stderr) == is_stopped
+
+
+@pytest.mark.parametrize(("seed", "imports"), [("None", 5), ("1", 3)])
+def test_data_on_which_two_workers_agree_needs_no_further_import(project, server, in_worker, tmp_path, seed, imports):
+    server.answers["/definitions"] = STARTED
+    top = f"X = np.random.default_rng({seed}).random(9)\nprint(file=open({str(tmp_path / 'imports')!r}, 'a'))"
+    mobula.connect(folder=project({"job.py": SCRIPT.format(value="X", top=top, main="pass")})).sweep(
+        "fit", "job:objective"
+    )
+    files = server.to("/definitions")[-1].files()
+    load = "print(repr([trial.load('job:objective'), trial.load('job:objective')]))"
+    (first, again), (second, _) = (ast.literal_eval(in_worker(files, load).stdout) for _ in range(2))
+    assert first and again == [], "a process that has imported the module before proves nothing"
+
+    checked = in_worker(files, f"trial.check('job:objective', [], {[one for one in first if one in second]})")
+
+    assert ("another value of job.X" in checked.stderr) == (seed == "None")
+    assert len((tmp_path / "imports").read_text()) == imports
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import json
 import os
 import sys
 import types
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 from mobula._settings.checksums import checksum_of_text, part_of
@@ -80,14 +80,27 @@ def _indexes(length: int, count: int) -> list[int]:
     return list(range(length)) if length <= count else [int(n * 0.6180339887 % 1 * length) for n in range(count)]
 
 
-def check_globals(target: str) -> str | None:
-    """Returns a refusal if each import gives the target other data. Warns of other globals that differ."""
+def data_of(modules: Collection[str]) -> list[str]:
+    """The name and checksum of the data in each global of these imported modules."""
+    reads = [(module, tuple(path)) for module, path, _ in _in_program if module in modules]
+    return [_labelled(read, checksums_of(sys.modules[read[0]], read[1])[0]) for read in reads]
+
+
+def _labelled(read: Read, checksum: str) -> str:
+    return f"{name_of(*read)} {checksum}"
+
+
+def check_globals(target: str, repeatable: Collection[str] = ()) -> str | None:
+    """Returns a refusal if each import gives the target other data. Warns of other globals that differ.
+
+    `repeatable` has the texts that `data_of` has given after each of two separate imports.
+    """
     suspects: dict[Read, str] = {}
     differing = []
     for module, path, expected in _in_program:
         if expected or module in sys.modules:
             here = checksums_of(importlib.import_module(module), path)
-            if here[0] != (expected or NO_NUMBERS)[0]:
+            if here[0] != (expected or NO_NUMBERS)[0] and _labelled((module, tuple(path)), here[0]) not in repeatable:
                 suspects[module, tuple(path)] = here[0]
             if expected and here != expected:
                 differing.append(name_of(module, tuple(path)))

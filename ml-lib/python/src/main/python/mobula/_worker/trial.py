@@ -13,18 +13,25 @@ from mobula._errors import TargetError
 from mobula._flow import changed_globals
 from mobula._names import signature_of
 from mobula._protocol.caller import ask
-from mobula._settings.start import check_globals
+from mobula._settings.start import check_globals, data_of
 from mobula._values import choices
 from mobula._worker.targets import resolve
 from mobula.tuning import Trial, TrialPruned, TrialStopped
 
 
-def check(target: str, keywords: list[str]) -> float:
+def load(target: str) -> list[str]:
+    """Imports the target. Describes the data of the modules that this process had not imported before."""
+    before = set(sys.modules)
+    resolve(target)
+    return data_of(sys.modules.keys() - before)
+
+
+def check(target: str, keywords: list[str], repeatable: Collection[str] = ()) -> float:
     """Fails unless trials can call the target. Returns the CPU seconds of its import."""
     start = time.process_time()
     _takes_trial(target, resolve(target), [name for name in keywords if name != changed_globals.ARGUMENT])
     seconds = time.process_time() - start
-    if refusal := check_globals(target):
+    if refusal := check_globals(target, repeatable):
         raise ValueError(refusal)
     return seconds
 

@@ -1,5 +1,7 @@
 package io.mobula.python.tune;
 
+import io.mobula.api.Gpus;
+import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskBuilder;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.AddedField;
@@ -55,8 +57,9 @@ public record FunctionTrainable(
         FunctionTrainable self = this;
         String step = StepContext.find().map(StepContext::idempotencyKey).orElse("");
         try {
+            List<String> repeatable = loadTwice(tasks.name(sweep + "/import"));
             Checked checked = tasks.name(sweep + "/check")
-                    .submit(() -> self.check(sweep, step, start))
+                    .submit(() -> self.check(sweep, step, start, repeatable))
                     .get();
             if (!reusesProcesses && checked.importSeconds >= SLOW_IMPORT_SECONDS)
                 LOG.warn(
@@ -73,12 +76,31 @@ public record FunctionTrainable(
         }
     }
 
-    private Checked check(String sweep, String step, PreparedTrainable.Start start)
+    /**
+     * Imports the function in two workers at once, which the trials then reuse. Returns the data on which both agree, so
+     * that the check needs no further process to tell it from random data.
+     */
+    private List<String> loadTwice(TaskBuilder tasks) {
+        if (!reusesProcesses || !secrets.isEmpty() || tracking.isPresent()) return List.of();
+        FunctionTrainable self = this;
+        ObjectRef<List<String>> first = tasks.submit(() -> self.load());
+        ObjectRef<List<String>> second = tasks.submit(() -> self.load());
+        return first.get().stream().filter(second.get()::contains).toList();
+    }
+
+    private List<String> load() throws InterruptedException {
+        if (!Gpus.current().isEmpty()) return List.of(); // no trial would get this worker
+        try (PythonWorker worker = PythonWorker.shared(function.source())) {
+            return List.of(worker.call(String[].class, "mobula._worker.trial:load", function.target()));
+        }
+    }
+
+    private Checked check(String sweep, String step, PreparedTrainable.Start start, List<String> repeatable)
             throws IOException, InterruptedException {
         Map<String, String> variables = variables();
-        double seconds = importSeconds(variables);
+        double seconds = importSeconds(variables, repeatable);
         // After the first import the node preloads the usual libraries, so only the second tells what a trial takes.
-        if (!reusesProcesses && seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables);
+        if (!reusesProcesses && seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables, repeatable);
         if (tracking.isEmpty()) return new Checked(seconds, tracking);
         return new Checked(seconds, Optional.of(tracking.get().withParent(sweep, step, start, variables)));
     }
@@ -103,7 +125,7 @@ public record FunctionTrainable(
         }
     }
 
-    private double importSeconds(Map<String, String> variables) throws InterruptedException {
+    private double importSeconds(Map<String, String> variables, List<String> repeatable) throws InterruptedException {
         try (PythonWorker worker = reusesProcesses && variables.isEmpty()
                 ? PythonWorker.shared(function.source())
                 : PythonWorker.start(function.source(), variables)) {
@@ -111,7 +133,8 @@ public record FunctionTrainable(
                     Double.class,
                     "mobula._worker.trial:check",
                     function.target(),
-                    List.copyOf(function.keywords().keySet()));
+                    List.copyOf(function.keywords().keySet()),
+                    repeatable);
         }
     }
 
