@@ -106,6 +106,41 @@ class LastingLibrariesProcessIT {
             }
             """;
 
+    /** The answer has the replica's process, its class of the library, and a count. */
+    private static final String SERVICE = """
+            import io.mobula.api.Mobula;
+            import io.mobula.serve.Serve;
+            import java.net.http.*;
+
+            public class Service {
+                record Question(int FIELD) {}
+                record Answer(String text) {}
+                static class Counter {
+                    static int count;
+                    Answer next(Question question) {
+                        return new Answer(ProcessHandle.current().pid() + " " + System.identityHashCode(Serve.class) + " "
+                                + (question.FIELD() + ++count));
+                    }
+                }
+
+                // Executors do not load this class. A class that uses HttpClient would end them.
+                static class Client {
+                    static String post(java.net.URI route, String json) throws Exception {
+                        var request = HttpRequest.newBuilder(route).header("Content-Type", "application/json")
+                                .POST(HttpRequest.BodyPublishers.ofString(json));
+                        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+                    }
+                }
+
+                public static void main(String[] words) throws Exception {
+                    try (Mobula mobula = Mobula.connect(); Serve serve = Serve.on(mobula).http(0)) {
+                        serve.deployment("counter", Counter.class).post("/next", Question.class, Counter::next).deploy(Counter::new);
+                        IO.println(Client.post(serve.uri().resolve("/next"), "{\\"FIELD\\":" + words[0] + "}").split("\\"")[3]);
+                    }
+                }
+            }
+            """;
+
     private static TestCluster cluster;
 
     @TempDir
@@ -190,6 +225,15 @@ class LastingLibrariesProcessIT {
         Answer first = keptAfter(() -> sweep(10));
         assertEquals(12, first.result);
         assertEquals(new Answer(first.executor, first.detail, 202), sweep(200));
+    }
+
+    @Test
+    void anEditedDeploymentGetsTheSameLibrariesAndReadsItsOwnJson() throws Exception {
+        Answer first = keptAfter(() -> runJava("Service.java", SERVICE.replace("FIELD", "base"), "10"));
+        assertEquals(11, first.result);
+        assertEquals(
+                new Answer(first.executor, first.detail, 201),
+                runJava("Service.java", SERVICE.replace("FIELD", "start"), "200"));
     }
 
     @Test

@@ -102,7 +102,7 @@ final class DeploymentClient {
                 limits(entry.facts()), () -> ThreadLocalRandom.current().nextLong(), new Orders());
         update(entry, versions);
         this.checks =
-                Timers.BATCHES.scheduleAtFixedRate(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                Timers.batches().scheduleAtFixedRate(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void check() {
@@ -234,12 +234,13 @@ final class DeploymentClient {
 
     private void failAfter(Duration limit, PendingRequest request, Supplier<MobulaException> failure) {
         if (request.answer().isDone()) return;
-        Timeout end = Timers.REQUESTS.newTimeout(
-                _ -> {
-                    if (!request.isStreaming()) cancel(request, failure.get());
-                },
-                limit.toNanos(),
-                TimeUnit.NANOSECONDS);
+        Timeout end = Timers.requests()
+                .newTimeout(
+                        _ -> {
+                            if (!request.isStreaming()) cancel(request, failure.get());
+                        },
+                        limit.toNanos(),
+                        TimeUnit.NANOSECONDS);
         var _ = request.answer().whenComplete((_, _) -> end.cancel());
     }
 
@@ -319,8 +320,11 @@ final class DeploymentClient {
             if (nanos >= wakeNanos) return;
             wakeNanos = nanos;
             orders.add(() -> {
-                var _ = Timers.BATCHES.schedule(
-                        DeploymentClient.this::wake, Math.max(0, nanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+                var _ = Timers.batches()
+                        .schedule(
+                                DeploymentClient.this::wake,
+                                Math.max(0, nanos - System.nanoTime()),
+                                TimeUnit.NANOSECONDS);
             });
         }
     }

@@ -8,6 +8,7 @@ import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Unlisted;
+import io.mobula.run.reuse.JobEnd;
 import io.mobula.serve.core.Load;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.RouteTable;
@@ -49,6 +50,11 @@ final class Router implements DeploymentClient.Notices {
 
     /** The number of open {@link Serve} objects in this process. */
     private static final ConcurrentHashMap<Key, Integer> USERS = new ConcurrentHashMap<>();
+
+    static {
+        JobEnd.always(SHARED::clear);
+        JobEnd.always(USERS::clear);
+    }
 
     /** Identifies a controller in this process. Its id alone is the same in each embedded session. */
     private record Key(Object job, String controller) {
@@ -190,7 +196,7 @@ final class Router implements DeploymentClient.Notices {
             whenLost.accept(why);
         } else {
             LOG.debug("The controller of namespace serve did not answer; asking again: {}", why.toString());
-            var _ = Timers.BATCHES.schedule(this::follow, AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = Timers.batches().schedule(this::follow, AGAIN_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -7,6 +7,7 @@ import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Value;
+import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.artifact.ArtifactErrors;
 import io.mobula.workflow.artifact.ArtifactLineage;
 import io.mobula.workflow.artifact.VerifiedInput;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A small handle of a value or a file in an {@link ArtifactStore}. Steps return and capture it in place of the contents.
@@ -92,6 +94,11 @@ public final class Artifact<T> {
     /** Is loaded when the first JSON artifact is read. */
     private static final class Json {
         static final JsonRules RULES = JsonRules.ofArtifacts();
+
+        static {
+            JobEnd.always(RULES.mapper()::clearCaches);
+            JobEnd.always(JsonMapper.shared()::clearCaches); // it writes the artifacts
+        }
     }
 
     /** Reads the value, or all bytes of a file, into memory. */

@@ -29,6 +29,9 @@ final class LibraryLoader extends EntryLoader implements LastingLoader {
     /** These libraries have global settings, which a program that uses them may change. */
     private static final List<String> WITH_SETTINGS = List.of("ch.qos.logback.", "io.netty.", "picocli.");
 
+    /** These classes allocate native memory for buffers, and free it. The check of the JVM measures what is left. */
+    private static final String NETTYS_MEMORY = "io.netty.util.internal.PlatformDependent";
+
     private final List<Part> libraries;
 
     /** Filled when a job first has entries of its own. */
@@ -85,7 +88,7 @@ final class LibraryLoader extends EntryLoader implements LastingLoader {
             for (Part part : libraries) {
                 Optional<byte[]> bytes = part.entry().read(file);
                 if (bytes.isEmpty()) continue;
-                JvmState.inspect(name, bytes.get());
+                if (!name.startsWith(NETTYS_MEMORY)) JvmState.inspect(name, bytes.get());
                 return define(name, bytes.get(), part);
             }
         } catch (IOException unreadable) {

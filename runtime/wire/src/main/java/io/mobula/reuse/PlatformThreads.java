@@ -43,6 +43,7 @@ public record PlatformThreads(Set<Long> ids) {
         return JDK_CLASSES.contains(thread.getClass().getName())
                 || (thread instanceof ForkJoinWorkerThread worker
                         && worker.getPool().equals(ForkJoinPool.commonPool()))
+                || thread.getName().startsWith("globalEventExecutor-") // Netty's; it ends after an idle second
                 || thread.getName().equals("Attach Listener"); // serves jcmd
     }
 

@@ -2,6 +2,7 @@ package io.mobula.python.values;
 
 import io.mobula.api.Ref;
 import io.mobula.python.PythonValue;
+import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.Content;
 import java.lang.foreign.MemorySegment;
 import java.lang.reflect.Array;
@@ -24,6 +25,10 @@ final class JavaTypes {
             .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .addModule(module())
             .build();
+
+    static {
+        JobEnd.always(MAPPER::clearCaches);
+    }
 
     private JavaTypes() {}
 

@@ -4,6 +4,7 @@ import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
+import io.mobula.run.reuse.JobEnd;
 import java.lang.reflect.Array;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -38,6 +39,10 @@ final class ValueBinder {
             .addHandler(new EmbeddedValues())
             .addModule(new SimpleModule("python").addDeserializer(String.class, new OnlyText()))
             .build();
+
+    static {
+        JobEnd.always(MAPPER::clearCaches);
+    }
 
     private ValueBinder() {}
 

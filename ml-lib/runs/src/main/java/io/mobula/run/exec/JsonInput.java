@@ -3,6 +3,7 @@ package io.mobula.run.exec;
 import io.mobula.json.JsonBinder;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
+import io.mobula.run.reuse.JobEnd;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +48,10 @@ public final class JsonInput {
 
     private static final JsonRules RULES = JsonRules.ofRuns();
     static final JsonMapper MAPPER = RULES.mapper();
+
+    static {
+        JobEnd.always(MAPPER::clearCaches);
+    }
 
     private final JavaType type;
 

@@ -2,12 +2,17 @@ package io.mobula.serve.replica;
 
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
+import io.mobula.run.reuse.JobEnd;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /** The JSON of routes. */
 public final class Json {
     static final JsonRules RULES = JsonRules.ofRoutes();
+
+    static {
+        JobEnd.always(RULES.mapper()::clearCaches);
+    }
 
     private Json() {}
 

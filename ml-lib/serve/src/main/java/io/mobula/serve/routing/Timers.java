@@ -1,27 +1,49 @@
 package io.mobula.serve.routing;
 
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.run.reuse.JobEnd;
 import io.netty.util.HashedWheelTimer;
+import io.netty.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** The timers that all routers of this process share. They run on daemon threads, which start at the first use. */
+/** The timers that all routers of this process share. Their daemon threads start at the first use, and end with the job. */
 public final class Timers {
     private static final long REQUEST_TICK_MILLIS = 50;
 
-    /** For the timeouts of requests. Cheap to start and cancel in large numbers, and precise to 50 ms. */
-    public static final HashedWheelTimer REQUESTS = new HashedWheelTimer(
-            SubmitLimit.exempt(
-                    Thread.ofPlatform().daemon().name("mobula-serve-timeouts").factory()),
-            REQUEST_TICK_MILLIS,
-            TimeUnit.MILLISECONDS);
+    private static volatile Timers ofJob = new Timers();
 
-    /** For short waits that need precision, such as those of batches, and for repeated tasks. */
-    public static final ScheduledExecutorService BATCHES = new ScheduledThreadPoolExecutor(
-            1,
-            SubmitLimit.exempt(
-                    Thread.ofPlatform().daemon().name("mobula-serve-batches").factory()));
+    static {
+        JobEnd.always(Timers::replace);
+    }
+
+    private final Timer requests =
+            new HashedWheelTimer(threads("mobula-serve-timeouts"), REQUEST_TICK_MILLIS, TimeUnit.MILLISECONDS);
+    private final ScheduledExecutorService batches =
+            new ScheduledThreadPoolExecutor(1, threads("mobula-serve-batches"));
 
     private Timers() {}
+
+    /** For the timeouts of requests. Cheap to start and cancel in large numbers, and precise to 50 ms. */
+    public static Timer requests() {
+        return ofJob.requests;
+    }
+
+    /** For short waits that need precision, such as those of batches, and for repeated tasks. */
+    public static ScheduledExecutorService batches() {
+        return ofJob.batches;
+    }
+
+    private static ThreadFactory threads(String name) {
+        return SubmitLimit.exempt(Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    private static void replace() {
+        Timers old = ofJob;
+        ofJob = new Timers();
+        var _ = old.requests.stop();
+        var _ = old.batches.shutdownNow();
+    }
 }
