@@ -33,8 +33,14 @@ public final class Bench {
             Optional<Path> json,
             Optional<Path> markdown,
             Optional<Path> python,
+            Optional<Path> earlier,
             Duration limit,
             RemoteRuns.Plan remote) {
+        /** The number of turns of each system, where systems take turns. */
+        int rounds() {
+            return remote.rounds();
+        }
+
         static Options parse(String[] arguments) {
             var given = new Arguments();
             new CommandLine(given).setOverwrittenOptionsAllowed(true).parseArgs(arguments);
@@ -48,9 +54,18 @@ public final class Bench {
                     RemoteSystem.choose(given.systems, peers), given.rounds.orElse(timing.repeats()));
             if (remote.systems().contains(RemoteSystem.RAY)) peers.add(Peer.RAY);
             List<Section> sections = Section.select(selection, List.copyOf(peers));
-            if ((given.rounds.isPresent() || !given.systems.isEmpty())
-                    && sections.stream().anyMatch(section -> section.kind() != Section.Kind.REMOTE))
-                throw new IllegalArgumentException("--systems and --rounds are for --only remote alone");
+            List<Section.Kind> kinds = sections.stream().map(Section::kind).toList();
+            if (!given.systems.isEmpty() && !kinds.equals(List.of(Section.Kind.REMOTE)))
+                throw new IllegalArgumentException("--systems is for --only remote alone");
+            if (given.rounds.isPresent()
+                    && !List.of(Section.Kind.REMOTE, Section.Kind.REAL).containsAll(kinds))
+                throw new IllegalArgumentException("--rounds is for --only remote and --only real");
+            if (given.earlier.isPresent() && !kinds.contains(Section.Kind.REAL))
+                throw new IllegalArgumentException("--earlier is for --only real");
+            if (given.earlier.isPresent()
+                    && !Files.isDirectory(given.earlier.get().resolve("dist/lib")))
+                throw new IllegalArgumentException("--earlier needs a built clone of Mobula, but " + given.earlier.get()
+                        + " has no dist/lib. Run ./mobula version there");
             for (RemoteSystem system : given.systems.isEmpty() ? List.<RemoteSystem>of() : remote.systems())
                 if (RemoteRuns.rowsOf(system, selection).isEmpty())
                     throw new IllegalArgumentException(
@@ -62,6 +77,7 @@ public final class Bench {
                     given.json,
                     given.markdown,
                     given.python,
+                    given.earlier.map(clone -> clone.toAbsolutePath().normalize()),
                     Duration.ofSeconds(given.limitSeconds),
                     remote);
         }
@@ -92,6 +108,9 @@ public final class Bench {
 
         @Option(names = "--python", paramLabel = "FILE")
         private Optional<Path> python = Optional.empty();
+
+        @Option(names = "--earlier", paramLabel = "FOLDER")
+        private Optional<Path> earlier = Optional.empty();
 
         @Option(names = "--limit", paramLabel = "SECONDS")
         private int limitSeconds = 120;
@@ -159,6 +178,7 @@ public final class Bench {
 
     private TableMeasurement install(Section section) throws IOException, InterruptedException {
         if (section.kind() == Section.Kind.REMOTE) return RemoteRuns.install(options, folders, guard);
+        if (section.kind() == Section.Kind.REAL) return new RealPrograms(options, folders, guard).install(section);
         if (section.kind() == Section.Kind.HOSTS)
             return new HostRuns(section.benchmarks(), options.timing(), folders, guard)::measure;
         List<Measurement> columns = installColumns(section);
@@ -171,7 +191,6 @@ public final class Bench {
 
     private List<Measurement> installColumns(Section section) throws IOException, InterruptedException {
         if (section.kind() == Section.Kind.PROGRAMS) return installPrograms(section);
-        if (section.kind() == Section.Kind.REAL) return new RealPrograms(options, folders, guard).install(section);
         if (section.kind() == Section.Kind.GROWTH) return new GrowthRuns(options, guard).install();
         if (section.kind() == Section.Kind.TABLES)
             return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());

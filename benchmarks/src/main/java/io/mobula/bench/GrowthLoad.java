@@ -5,6 +5,8 @@ import static io.mobula.bench.LimitedNetwork.LINK_BYTES_PER_SECOND;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SavedValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,7 +18,8 @@ sealed interface GrowthLoad {
     double LINK_MEGABYTES_PER_SECOND = LINK_BYTES_PER_SECOND / 1e6;
 
     static List<GrowthLoad> all() {
-        return List.of(new Sleep(100), new Sleep(5), new Gather(), new Shuffle(), new Broadcast());
+        return List.of(
+                new Sleep(100), new Sleep(5), new Gather(), new Shuffle(), new Broadcast(), new SavedBroadcast());
     }
 
     String title();
@@ -125,6 +128,38 @@ sealed interface GrowthLoad {
         }
     }
 
+    /** All nodes read one durable value, as the replicas of a model do. Two of them have it before the round. */
+    record SavedBroadcast() implements GrowthLoad {
+        private static final int KEEPERS = 2;
+
+        @Override
+        public String title() {
+            return "broadcast of a saved value";
+        }
+
+        @Override
+        public double idealRate(int nodes) {
+            return Math.max(0, nodes - KEEPERS) * LINK_MEGABYTES_PER_SECOND;
+        }
+
+        @Override
+        public Runnable prepare(Mobula mobula, int nodes) {
+            long[] numbers = numbers(1);
+            long salt = System.nanoTime(); // equal values share their files
+            numbers[0] += salt;
+            numbers[1] -= salt;
+            SavedValue saved = RunStorage.of(mobula).save(numbers, "numbers");
+            return () -> {
+                var _ = mobula.getAll(each(
+                        nodes,
+                        node -> mobula.task()
+                                .onNode(GrowingCluster.name(node))
+                                .submit(() -> check((long[]) RunStorage.of(Mobula.current())
+                                        .load(saved, GrowthLoad.class.getClassLoader())))));
+            };
+        }
+    }
+
     private static <T> List<T> each(int count, IntFunction<T> element) {
         return IntStream.range(0, count).mapToObj(element).toList();
     }
@@ -153,8 +188,11 @@ sealed interface GrowthLoad {
     }
 
     private static void read(Mobula mobula, List<ObjectRef<long[]>> arrays) {
-        for (long[] numbers : mobula.getAll(arrays))
-            if (sum(numbers) != 1) throw new IllegalStateException("An array has changed on its way");
+        mobula.getAll(arrays).forEach(GrowthLoad::check);
+    }
+
+    private static void check(long[] numbers) {
+        if (sum(numbers) != 1) throw new IllegalStateException("An array has changed on its way");
     }
 
     /** @param inputs the arrays of each node */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** A cluster on this machine, started with {@code mobula cluster up} in a temporary folder. Closing it stops the nodes and deletes the folder. */
 public final class LocalCluster implements AutoCloseable {
-    private static final String UP = "Stop it: ";
+    static final String UP = "Stop it: ";
 
     private final ChildProcess supervisor;
     private final Path folder;

@@ -14,6 +14,8 @@ import static io.mobula.bench.WholeProgram.TASKS;
 import static io.mobula.bench.WholeProgram.TASKS_IN_TURN;
 
 import io.mobula.bench.Results.Role;
+import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.cli.cluster.SupervisorState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,11 +70,10 @@ record ProgramSystem(
 
     /** Mobula twice: with programs that plain {@code java} starts, and with those that the command {@code mobula} starts. */
     static List<ProgramSystem> mobula(Folders folders) throws IOException {
-        return mobula(folders, Map.of());
+        return mobula(folders, node(Map.of()));
     }
 
-    static List<ProgramSystem> mobula(Folders folders, Map<String, String> nodeVariables) throws IOException {
-        Server.Starter node = folder -> node(folder, nodeVariables);
+    static List<ProgramSystem> mobula(Folders folders, Server.Starter node) throws IOException {
         var jar = ProgramJar.compile(
                 folders,
                 "mobula",
@@ -98,7 +99,7 @@ record ProgramSystem(
             return command;
         };
         Server.Starter warm = folder -> WarmJvms.beside(
-                node(folder, nodeVariables),
+                node.start(folder),
                 folder,
                 List.of(byCommand.command(ONE_TASK, 1, ""), byCommand.command(LIST_RUNS, 1, "")));
         return List.of(
@@ -132,9 +133,25 @@ record ProgramSystem(
         };
     }
 
-    private static Server node(Path folder, Map<String, String> variables) throws IOException {
-        var cluster = LocalCluster.startIn(folder, 1, Runtime.getRuntime().availableProcessors(), variables);
-        return new Server(cluster.nodes().getFirst().address(), cluster.environment(), cluster::close);
+    static Server.Starter node(Map<String, String> variables) {
+        return folder -> {
+            var cluster = LocalCluster.startIn(folder, 1, Runtime.getRuntime().availableProcessors(), variables);
+            return new Server(cluster.nodes().getFirst().address(), cluster.environment(), cluster::close);
+        };
+    }
+
+    /** A node of another clone. */
+    static Server.Starter nodeOf(Path clone, Map<String, String> variables) {
+        return folder -> {
+            Path dir = folder.resolve("cluster");
+            String cpus = Integer.toString(Runtime.getRuntime().availableProcessors());
+            var command = new ArrayList<>(List.of(clone.resolve("mobula").toString(), "cluster", "up", "--foreground"));
+            command.addAll(List.of("--nodes", "1", "--cpus", cpus, "--dir", dir.toString()));
+            Server.Ready node = Server.start(command, variables, folder, LocalCluster.UP);
+            String address =
+                    SupervisorState.read(new ClusterFolder(dir)).orElseThrow().address();
+            return new Server(address, Map.of("MOBULA_ADDRESS", address, "MOBULA_DIR", dir.toString()), node.process());
+        };
     }
 
     static ProgramSystem ray(PythonPeer ray) {

@@ -3,8 +3,9 @@ package io.mobula.bench;
 import static io.mobula.bench.WholeProgram.LARGE_MONTE_CARLO;
 import static io.mobula.bench.WholeProgram.MONTE_CARLO;
 
-import io.mobula.bench.Bench.Measurement;
+import io.mobula.bench.Bench.TableMeasurement;
 import io.mobula.bench.ProgramSystem.Launcher;
+import io.mobula.bench.Results.Role;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -14,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Times whole programs that do real work. The plain programs run first, and each system must print their results. */
+/** Times whole programs that do real work. The systems take turns, and each must print their results. */
 record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard) {
     static final String PREFIX = "real";
     static final List<Benchmark> ALL = WholeProgram.benchmarksOf(WholeProgram.REAL);
@@ -30,17 +31,18 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
         return peer == Peer.RAY ? IN_PYTHON : List.of();
     }
 
-    List<Measurement> install(Section section) throws IOException, InterruptedException {
+    TableMeasurement install(Section section) throws IOException, InterruptedException {
         PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
         if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu");
         copyScripts();
         var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python())));
+        if (options.earlier().isPresent()) systems.add(earlier(options.earlier().get(), ray.python()));
         for (Peer peer : section.peers()) systems.add(peer(peer, ray));
         var printed = new PrintedResults();
-        return systems.stream()
-                .<Measurement>map(system ->
-                        () -> new ProgramTimer(system, options.timing(), guard, printed).measure(section.benchmarks()))
+        List<ProgramTimer> timers = systems.stream()
+                .map(system -> new ProgramTimer(system, options.timing(), guard, printed))
                 .toList();
+        return new ProgramRounds(timers, WholeProgram.REAL, section.benchmarks(), options.rounds())::run;
     }
 
     /** Within the clone, Mobula would take the requirements of its own {@code pyproject.toml} for the scripts. */
@@ -59,37 +61,47 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
 
     private ProgramSystem plain(Path python) throws IOException {
         ProgramSystem java = ProgramSystem.plainJava(folders);
-        Launcher launcher = withScript(java, python, "on_threads.py");
+        Launcher launcher = withScript(java, python, "on_threads.py", folders);
         return new ProgramSystem(
                 "plain Java or Python", java.role(), WholeProgram.REAL, java.warmUp(), java.server(), launcher);
     }
 
     private ProgramSystem mobula(Path python) throws IOException {
-        var nodeVariables = Map.of("PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"));
-        ProgramSystem java = ProgramSystem.mobula(folders, nodeVariables).getLast();
-        return new ProgramSystem(
-                "Mobula",
-                java.role(),
-                WholeProgram.REAL,
-                java.warmUp(),
-                java.server(),
-                withScript(java, python, "on_mobula.py"));
+        return onMobula("Mobula", Role.MOBULA, folders, ProgramSystem.node(variablesFor(python)), python);
+    }
+
+    private ProgramSystem earlier(Path clone, Path python) throws IOException {
+        Path work = Files.createDirectory(folders.work().resolve("earlier"));
+        var ofClone = new Folders(clone, folders.programs(), folders.cache(), work);
+        Server.Starter node = ProgramSystem.nodeOf(clone, variablesFor(python));
+        return onMobula(String.valueOf(clone.getFileName()), Role.EARLIER, ofClone, node, python);
+    }
+
+    private static Map<String, String> variablesFor(Path python) {
+        return Map.of("PATH", python.getParent() + File.pathSeparator + System.getenv("PATH"));
+    }
+
+    private ProgramSystem onMobula(String name, Role role, Folders ofClone, Server.Starter node, Path python)
+            throws IOException {
+        ProgramSystem java = ProgramSystem.mobula(ofClone, node).getLast();
+        Launcher launcher = withScript(java, python, "on_mobula.py", ofClone);
+        return new ProgramSystem(name, role, WholeProgram.REAL, java.warmUp(), java.server(), launcher);
     }
 
     private ProgramSystem peer(Peer peer, PythonPeer ray) throws IOException, InterruptedException {
         ProgramSystem whole = peer.isJava()
                 ? JavaPeer.install(peer, folders, System.err::println).wholePrograms()
                 : ProgramSystem.ray(ray);
-        Launcher launcher = peer.isJava() ? whole.launcher() : withScript(whole, ray.python(), "on_ray.py");
+        Launcher launcher = peer.isJava() ? whole.launcher() : withScript(whole, ray.python(), "on_ray.py", folders);
         return new ProgramSystem(whole.name(), whole.role(), of(peer), whole.warmUp(), whole.server(), launcher);
     }
 
     /** Starts the real programs in Python from this script, and all others as the system does. */
-    private Launcher withScript(ProgramSystem system, Path python, String script) {
+    private Launcher withScript(ProgramSystem system, Path python, String script, Folders ofClone) {
         return (program, size, address) -> IN_PYTHON.contains(program)
                 ? List.of(
                         "env",
-                        "PYTHONPATH=" + folders.pythonPackage(),
+                        "PYTHONPATH=" + ofClone.pythonPackage(),
                         python.toString(),
                         scripts().resolve(script).toString(),
                         program.word(),

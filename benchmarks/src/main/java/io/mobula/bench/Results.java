@@ -30,7 +30,9 @@ final class Results {
         MOBULA,
         PEER,
         /** The same work without any system. Mobula is not compared with it. */
-        LIMIT
+        LIMIT,
+        /** An earlier release of Mobula. Mobula is not compared with it either. */
+        EARLIER
     }
 
     /** Minimum, median and maximum of a benchmark's repeats. */

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.bench.Results.Role;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +54,39 @@ class ProgramTimerTest {
             Results results = new ProgramTimer(system, Timing.QUICK, guard, printed).measure(RealPrograms.ALL);
             return results.spread(WholeProgram.MONTE_CARLO.benchmark()).isPresent();
         }
+    }
+
+    @Test
+    void systemsTakeTurnsInChangingOrderAndAllServersEnd() throws Exception {
+        var events = new ArrayList<String>();
+        var printed = new PrintedResults();
+        try (ShutdownGuard guard = ShutdownGuard.install()) {
+            List<ProgramTimer> timers = Stream.of(Role.LIMIT, Role.EARLIER, Role.PEER)
+                    .map(role -> new ProgramTimer(noting(role, events), Timing.QUICK, guard, printed))
+                    .toList();
+            List<Results> all = new ProgramRounds(timers, WholeProgram.REAL, RealPrograms.ALL, 2).run();
+            assertEquals(List.of("LIMIT", "PEER", "PEER", "LIMIT", "end of LIMIT", "end of PEER"), events);
+            assertEquals(List.of("EARLIER, whole programs: no port"), all.get(1).failures());
+            assertEquals(
+                    2, all.getLast().of(WholeProgram.MONTE_CARLO.benchmark()).size());
+        }
+    }
+
+    private static ProgramSystem noting(Role role, List<String> events) {
+        Server.Starter server = _ -> {
+            if (role == Role.EARLIER) throw new IOException("no port");
+            return new Server("none", Map.of(), () -> events.add("end of " + role));
+        };
+        return new ProgramSystem(
+                role.name(),
+                role,
+                List.of(WholeProgram.MONTE_CARLO),
+                WholeProgram.ONE_TASK,
+                server,
+                (program, _, _) -> {
+                    if (program == WholeProgram.MONTE_CARLO) events.add(role.name());
+                    return List.of("echo", "result 7");
+                });
     }
 
     @Test

@@ -57,6 +57,10 @@ class SectionTest {
     void systemsAndRoundsThatWouldHaveNoEffectAreRefused() {
         for (String wrong : List.of(
                 "--rounds|2",
+                "--only|real|--only|growth|--rounds|2",
+                "--only|real|--systems|cluster",
+                "--only|real|--earlier|no-such-clone",
+                "--only|remote|--earlier|..",
                 "--only|remote|--only|keys|--systems|cluster",
                 "--only|remote|--rounds|0",
                 "--only|remote|--systems|dask",

@@ -8,7 +8,7 @@ import java.util.List;
 final class Benchmarks {
     private static final String HELP = """
             Usage: mobula bench [--peer NAME,...] [--only PATTERN]... [--quick] [--json FILE] [--markdown FILE]
-                                [--python FILE] [--limit SECONDS] [--systems NAME,...] [--rounds N]
+                                [--python FILE] [--limit SECONDS] [--systems NAME,...] [--rounds N] [--earlier FOLDER]
                    mobula bench --nodes N,... [OPTIONS OF cluster up]
                    mobula bench --search FOLDER
                    mobula bench --soak MINUTES [OPTIONS OF cluster up]
@@ -49,7 +49,8 @@ final class Benchmarks {
                   --systems NAME,...
                                    With --only remote, measure these systems: embedded, cluster, plain and ray. Plain Python has
                                    a process pool. Default: all but ray.
-                  --rounds N       With --only remote, run the program N times on each system, in turns. Default: 5.
+                  --rounds N       With --only remote or --only real, run each program N times on each system, in turns. Default: 5.
+                  --earlier FOLDER With --only real, also measure the release in this built clone.
                   --python FILE    Take the peers in Python from the environment of this interpreter instead of installing them.
                   --limit SECONDS  Stop one run of a job on tables after this time, and report that. Default: 120.
                   --quick          Run each benchmark once and briefly, to check that all work. The results are not reliable.
