@@ -10,6 +10,8 @@ final class ProgramStore {
     /** The default size, as a part of the memory. Tasks may reserve the other part. */
     private static final double SHARE_OF_MEMORY = 0.3;
 
+    static final Path ARENAS = Path.of("/dev/shm");
+
     private ProgramStore() {}
 
     /**
@@ -18,7 +20,7 @@ final class ProgramStore {
      */
     static ObjectStore open(Bytes size, Path folder) {
         Bytes capacity = size.count() > 0 ? size : Bytes.of((long) (MachineMemory.limitBytes() * SHARE_OF_MEMORY));
-        return ObjectStore.sharedWithChildren(capacity, Path.of("/dev/shm"), folder.resolve("spill"));
+        return ObjectStore.sharedWithChildren(capacity, ARENAS, folder.resolve("spill"));
     }
 
     /** The memory that the tasks of an embedded node may reserve. */

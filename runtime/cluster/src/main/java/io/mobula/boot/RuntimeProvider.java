@@ -115,7 +115,7 @@ public final class RuntimeProvider implements MobulaProvider {
                     TaskOutputSetting.of(options, environment),
                     () -> sharedStore.isPresent()
                             ? ProgramStore.open(sharedStore.get(), folder)
-                            : ObjectStore.ofProgram(Defaults.storeCapacity()),
+                            : ObjectStore.ofDriver(Defaults.storeCapacity(), ProgramStore.ARENAS),
                     OfferedFiles.settings(files, folder));
         JobShare inProject = jobShare.in(project.orElse(ProjectName.DEFAULT));
         Mobula embedded = sharedStore.isPresent() && options.mode() != ConnectOptions.Mode.STRICT

@@ -164,10 +164,11 @@ public final class ClusterDriver implements AutoCloseable {
         otherDrivers = new CallBackListener(
                 dialer, addresses, links.sessions(), (connection, hello) -> bulk.accepted(hello, connection));
         journal = new ClusterJournal(new JournalDialer(dialer, addresses, reachability));
-        var durable = ProcessValues.ofDriver(new BulkNodes(bulk, addresses::view), self);
+        var durable = ProcessValues.ofDriver(new BulkNodes(bulk, bulk::peer, addresses::view), self);
         served.setDurableValues(durable);
-        // Only a program with an arena releases its pins by itself, and so gives loans back soon.
-        var transfers = new Transfers(store, bulk::peer, TransferLimits.DEFAULT, _ -> store.isShareable());
+        // Only a program that begins with an arena releases its pins by itself, and so gives loans back soon.
+        Transfers.Loans loans = store.isShareable() ? Transfers.Loans.READ_IN_PLACE : Transfers.Loans.COPIED;
+        var transfers = new Transfers(store, bulk::peer, TransferLimits.DEFAULT, _ -> true, loans);
         var stored = new StoredValues(store, () -> self, transfers);
         stored.setDurableStorage(new StoredValues.DurableStorage(durable, bulk::peer));
         var core = new ProcessCore.Settings(

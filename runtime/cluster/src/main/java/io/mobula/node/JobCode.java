@@ -16,7 +16,7 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Share;
 import io.mobula.folders.JobFiles;
-import io.mobula.link.BulkLinks;
+import io.mobula.link.BulkNodes;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.NodeSessions;
@@ -43,7 +43,7 @@ final class JobCode implements NodeSessions.Code {
     private final ControlClient control;
     private final JobLoaders loaders;
     private final JobFolders folders;
-    private final BulkLinks bulk;
+    private final BulkNodes peers;
     private final NodeRecords records;
     private final ClusterRunStorage.Services runs;
     private final BlobSource ownValues;
@@ -58,7 +58,7 @@ final class JobCode implements NodeSessions.Code {
         this.control = node.control();
         this.loaders = loaders;
         this.folders = folders;
-        this.bulk = node.peers().bulk();
+        this.peers = node.peers().nodes();
         this.records = node.records();
         this.runs = runs;
         this.ownValues = ownValues;
@@ -87,8 +87,7 @@ final class JobCode implements NodeSessions.Code {
         records.jobs().add(job, spec.jobShare().project());
         awaitRecords(job);
         var fetchers = new LinkedHashMap<String, BlobFetcher>();
-        for (ProcessId source : sources(job, spec))
-            fetchers.put(source.toString(), (file, into) -> bulk.peer(source).fetch(file, into));
+        for (ProcessId source : sources(job, spec)) fetchers.put(source.toString(), peers.bytesOf(source));
         // After a restore, this node's durable values can be the only copy. An executor has asked its node above.
         if (control.self().isNodeItself())
             fetchers.put(

@@ -211,7 +211,7 @@ final class JobFolders implements AutoCloseable {
 
         @Override
         public BlobFetcher fetcherOf(ProcessId process) {
-            return node.peers().bulk().peer(process);
+            return node.peers().nodes().bytesOf(process);
         }
 
         @Override

@@ -30,6 +30,7 @@ import io.mobula.link.SessionLinks;
 import io.mobula.link.ViewAddresses;
 import io.mobula.store.ObjectStore;
 import io.mobula.store.ServedData;
+import io.mobula.store.SharedBlobs;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,7 +66,9 @@ final class PeerLinks implements AutoCloseable {
                 self, dialer, reachability, SessionLimits.of(call.maxFrameBytes(), call.windowBytes()));
         served = new ServedData(store, code, Optional.of(code));
         bulk = new BulkLinks(dialer, reachability, served);
-        nodes = new BulkNodes(bulk, control::view);
+        var blobs =
+                new SharedBlobs(self, bulk::peer, served, setup.config().node().dataDir());
+        nodes = new BulkNodes(bulk, blobs::at, control::view);
         journal = new ClusterJournal(new JournalDialer(dialer, addresses, reachability));
 
         drivers = new DriverCalls(control, dialer, reachability, sessions::isDead);

@@ -166,8 +166,12 @@ final class TaskHosting implements AutoCloseable {
         PeerLinks peers = node.peers();
         peers.served().setDurableValues(values);
         // Between nodes and executors, copies save values that would be lost with their holder (REF-12).
-        var transfers =
-                new Transfers(node.store(), peers.bulk()::peer, TransferLimits.DEFAULT, holder -> !holder.isNode());
+        var transfers = new Transfers(
+                node.store(),
+                peers.bulk()::peer,
+                TransferLimits.DEFAULT,
+                holder -> !holder.isNode(),
+                Transfers.Loans.READ_IN_PLACE);
         var stored = new StoredValues(node.store(), node.control()::self, transfers);
         stored.setDurableStorage(new StoredValues.DurableStorage(values, peers.bulk()::peer));
         return stored;

@@ -10,18 +10,20 @@ import io.mobula.store.TransferException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the cluster's nodes about durable values, over bulk connections. */
-public record BulkNodes(BulkLinks links, Supplier<ClusterView> seen) implements PeerNodes {
+public record BulkNodes(BulkLinks links, Function<ProcessId, BlobFetcher> blobs, Supplier<ClusterView> seen)
+        implements PeerNodes {
     @Override
     public ClusterView view() {
         return seen.get();
     }
 
     @Override
-    public BlobFetcher bytesOf(ProcessId node) {
-        return links.peer(node);
+    public BlobFetcher bytesOf(ProcessId process) {
+        return blobs.apply(process);
     }
 
     @Override

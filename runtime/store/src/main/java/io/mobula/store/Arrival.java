@@ -1,5 +1,7 @@
 package io.mobula.store;
 
+import io.mobula.code.Blob;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -11,7 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A large object that this process is fetching. Peers may read the bytes that have arrived, and wait for the next ones
+ * A large object or blob that this process is fetching. Peers may read the bytes that have arrived, and wait for the next ones
  * (BULK-8).
  *
  * <p>Thread safety: any thread. Callbacks run without the lock.
@@ -20,7 +22,15 @@ final class Arrival {
 
     private record Waiter(long endBytes, Runnable answer) {}
 
-    private final MemorySegment memory;
+    /** The place where the bytes arrive. */
+    @FunctionalInterface
+    interface Place {
+        /** Fills the buffer. */
+        void read(long offset, ByteBuffer into) throws IOException;
+    }
+
+    private final Place place;
+    private final long sizeBytes;
     private final Duration maxStall;
 
     // Guarded by this.
@@ -30,13 +40,14 @@ final class Arrival {
     private Future<?> stallTimer = CompletableFuture.completedFuture(null);
 
     /** @param maxStall peers stop waiting if no byte has arrived for this long */
-    Arrival(MemorySegment memory, Duration maxStall) {
-        this.memory = memory;
+    Arrival(Place place, long sizeBytes, Duration maxStall) {
+        this.place = place;
+        this.sizeBytes = sizeBytes;
         this.maxStall = maxStall;
     }
 
-    MemorySegment memory() {
-        return memory;
+    Arrival(MemorySegment memory, Duration maxStall) {
+        this(new Blob.InSegment(memory)::read, memory.byteSize(), maxStall);
     }
 
     /** The length of the beginning that has no gap. */
@@ -57,7 +68,7 @@ final class Arrival {
     /** Runs the answer when the bytes before this offset have arrived, or when it is no use waiting for them. */
     void await(long endBytes, Runnable answer) {
         synchronized (this) {
-            if (!hasEnded && arrivedBytes < endBytes && endBytes <= memory.byteSize()) {
+            if (!hasEnded && arrivedBytes < endBytes && endBytes <= sizeBytes) {
                 waiters.add(new Waiter(endBytes, answer));
                 if (waiters.size() == 1) restartTimer();
                 return;
@@ -68,13 +79,16 @@ final class Arrival {
 
     /** Fills the buffer if these bytes have arrived. They are copied, because a failed fetch gives its memory back at once. */
     synchronized boolean read(long offset, ByteBuffer into) {
-        int length = into.remaining();
-        if (hasEnded || offset > arrivedBytes - length) return false;
-        into.put(memory.asSlice(offset, length).asByteBuffer());
-        return true;
+        if (hasEnded || offset > arrivedBytes - into.remaining()) return false;
+        try {
+            place.read(offset, into);
+            return true;
+        } catch (IOException readerReturnsToSource) {
+            return false;
+        }
     }
 
-    /** Call it after the object is sealed, or before its memory is given back. */
+    /** Call it before the place is given up. */
     void end() {
         synchronized (this) {
             hasEnded = true;

@@ -5,59 +5,48 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** Copies a blob from a peer to a stream in pieces. It fetches the next piece while it writes the current one. */
+/** Copies a blob to a stream in chunks. It fetches the next chunks while it writes one. Confined to one thread. */
 final class BlobReader {
-    /** Size of each of the two buffers. */
-    static final int PIECE_BYTES = 4 * BulkPeer.CHUNK_BYTES;
+    private record Chunk(byte[] buffer, int length, CompletableFuture<Void> here) {}
 
-    private static final class Piece {
-        final byte[] bytes;
-        final int length;
-        final CompletableFuture<Void> here;
-
-        Piece(byte[] bytes, int length, CompletableFuture<Void> here) {
-            this.bytes = bytes;
-            this.length = length;
-            this.here = here;
-        }
-    }
-
-    private final BulkPeer peer;
     private final Manifest.Entry blob;
+    private final OutputStream into;
+    private long writtenBytes;
 
-    BlobReader(BulkPeer peer, Manifest.Entry blob) {
-        this.peer = peer;
+    BlobReader(Manifest.Entry blob, OutputStream into) {
         this.blob = blob;
+        this.into = into;
     }
 
-    void copyTo(OutputStream into) throws IOException {
-        byte[] spare = new byte[(int) Math.min(PIECE_BYTES, blob.sizeBytes())];
-        Piece piece = ask(0, spare);
-        spare = new byte[(int) Math.min(PIECE_BYTES, Math.max(0, blob.sizeBytes() - PIECE_BYTES))];
-        for (long at = 0; at < blob.sizeBytes(); ) {
-            await(piece.here);
-            Piece present = piece;
-            at += present.length;
-            piece = ask(at, spare);
-            into.write(present.bytes, 0, present.length);
-            spare = present.bytes;
+    /** After a {@link TransferException}, another call continues with the missing bytes. */
+    void readRest(BulkPeer peer, ChunkedRead.Pace pace) throws IOException {
+        var subject = new Subject.BlobBytes(blob.sha256());
+        var asked = new ArrayDeque<Chunk>();
+        var spare = new ArrayDeque<byte[]>();
+        long next = writtenBytes;
+        while (writtenBytes < blob.sizeBytes()) {
+            while (asked.size() < BulkPeer.WINDOW_CHUNKS && next < blob.sizeBytes()) {
+                int length = (int) Math.min(pace.chunkBytes(), blob.sizeBytes() - next);
+                byte[] buffer = spare.isEmpty() ? new byte[length] : spare.remove();
+                MemorySegment target = MemorySegment.ofArray(buffer).asSlice(0, length);
+                asked.add(new Chunk(buffer, length, peer.read(new ChunkedRead(subject, next, target, pace, _ -> {}))));
+                next += length;
+            }
+            Chunk first = asked.remove();
+            await(first.here);
+            into.write(first.buffer, 0, first.length);
+            writtenBytes += first.length;
+            spare.add(first.buffer);
         }
     }
 
-    /** Fetches the piece that begins at {@code at}. Past the end of the blob, the piece is empty. */
-    private Piece ask(long at, byte[] buffer) {
-        int length = (int) Math.min(PIECE_BYTES, blob.sizeBytes() - at);
-        MemorySegment target = MemorySegment.ofArray(buffer).asSlice(0, length);
-        var read = new ChunkedRead(new ChunkedRead.Subject.BlobBytes(blob.sha256()), at, target);
-        return new Piece(buffer, length, peer.read(read));
-    }
-
-    private static void await(CompletableFuture<Void> here) throws IOException {
+    static void await(CompletableFuture<Void> step) throws IOException {
         try {
-            here.get();
+            step.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for a blob");

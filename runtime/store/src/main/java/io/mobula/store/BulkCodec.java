@@ -21,6 +21,7 @@ import io.mobula.store.proto.BulkGiveBack;
 import io.mobula.store.proto.BulkHeader;
 import io.mobula.store.proto.BulkLent;
 import io.mobula.store.proto.BulkNotFound;
+import io.mobula.store.proto.BulkObject;
 import io.mobula.store.proto.BulkOfferBlob;
 import io.mobula.store.proto.BulkReadBlob;
 import io.mobula.store.proto.BulkReadObject;
@@ -65,15 +66,8 @@ final class BulkCodec {
             case BulkFrame.Done _ -> header.setDone(BulkDone.getDefaultInstance());
             case BulkFrame.Failed failed ->
                 header.setFailed(BulkFailed.newBuilder().setWhy(text(failed.why())));
-            case BulkFrame.AskTurn ask ->
-                header.setAskTurn(BulkAskTurn.newBuilder()
-                        .setObject(BulkNames.encode(ask.key()))
-                        .setInsists(ask.insists())
-                        .setForwards(ask.forwards()));
-            case BulkFrame.EndTurn end ->
-                header.setEndTurn(BulkEndTurn.newBuilder()
-                        .setObject(BulkNames.encode(end.key()))
-                        .setWhole(end.whole()));
+            case BulkFrame.AskTurn ask -> header.setAskTurn(turn(ask));
+            case BulkFrame.EndTurn end -> header.setEndTurn(turn(end));
             case BulkFrame.AskValue(int _, ValueRequest request, DurableValue value) -> {
                 switch (request) {
                     case SAVE -> header.setSaveValue(value(value));
@@ -144,11 +138,12 @@ final class BulkCodec {
             case FAILED -> new BulkFrame.Failed(id, header.getFailed().getWhy());
             case ASK_TURN -> {
                 BulkAskTurn ask = header.getAskTurn();
-                yield new BulkFrame.AskTurn(id, BulkNames.decode(ask.getObject()), ask.getInsists(), ask.getForwards());
+                yield new BulkFrame.AskTurn(
+                        id, subject(ask.getObject(), ask.getSha256()), ask.getInsists(), ask.getForwards());
             }
             case END_TURN -> {
                 BulkEndTurn end = header.getEndTurn();
-                yield new BulkFrame.EndTurn(id, BulkNames.decode(end.getObject()), end.getWhole());
+                yield new BulkFrame.EndTurn(id, subject(end.getObject(), end.getSha256()), end.getWhole());
             }
             case ELSEWHERE ->
                 new BulkFrame.Elsewhere(
@@ -235,6 +230,26 @@ final class BulkCodec {
                     .formatted(Integer.toUnsignedString(value), MAX_CHUNK_BYTES));
         }
         return value;
+    }
+
+    private static BulkAskTurn.Builder turn(BulkFrame.AskTurn ask) {
+        var turn = BulkAskTurn.newBuilder().setInsists(ask.insists()).setForwards(ask.forwards());
+        return switch (ask.subject()) {
+            case Subject.ObjectBytes(CopyKey key) -> turn.setObject(BulkNames.encode(key));
+            case Subject.BlobBytes(String hash) -> turn.setSha256(sha256(hash));
+        };
+    }
+
+    private static BulkEndTurn.Builder turn(BulkFrame.EndTurn end) {
+        var turn = BulkEndTurn.newBuilder().setWhole(end.whole());
+        return switch (end.subject()) {
+            case Subject.ObjectBytes(CopyKey key) -> turn.setObject(BulkNames.encode(key));
+            case Subject.BlobBytes(String hash) -> turn.setSha256(sha256(hash));
+        };
+    }
+
+    private static Subject subject(BulkObject object, ByteString hash) throws BulkProtocolException {
+        return hash.isEmpty() ? new Subject.ObjectBytes(BulkNames.decode(object)) : new Subject.BlobBytes(sha256(hash));
     }
 
     private static ByteString sha256(String hex) {

@@ -5,6 +5,7 @@ import io.mobula.call.SilenceDetector;
 import io.mobula.call.SilenceRule;
 import io.mobula.system.Threads;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class BulkConnection {
 
     private final SilenceRule rule;
     private final boolean overNetwork;
+    private final boolean isToOtherHost;
     private final int protocol;
 
     private final Outbox outbox = new Outbox();
@@ -50,6 +52,7 @@ final class BulkConnection {
             Conduit socket, int protocol, ServedData served, BulkPeer peer, SilenceRule rule, Listener listener) {
         this.protocol = protocol;
         this.overNetwork = isOverNetwork(socket);
+        this.isToOtherHost = isToOtherHost(socket);
         this.rule = rule;
         this.channel = new FrameChannel(socket);
         this.served = served;
@@ -63,6 +66,17 @@ final class BulkConnection {
     private static boolean isOverNetwork(Conduit socket) {
         try {
             return socket.isOverNetwork();
+        } catch (IOException closed) {
+            return false; // the reader will notice it
+        }
+    }
+
+    private static boolean isToOtherHost(Conduit conduit) {
+        try {
+            return conduit.socket().getLocalAddress() instanceof InetSocketAddress here
+                    && conduit.socket().getRemoteAddress() instanceof InetSocketAddress there
+                    && !there.getAddress().isLoopbackAddress()
+                    && !there.getAddress().equals(here.getAddress());
         } catch (IOException closed) {
             return false; // the reader will notice it
         }
@@ -117,15 +131,16 @@ final class BulkConnection {
             request = ask.request(++lastId);
             asked.put(lastId, ask);
         }
-        if (request instanceof BulkFrame.LoanRequest && protocol < BulkFrame.LoanRequest.SINCE_PROTOCOL)
-            outbox.addSmall(() -> refuseHere(request));
+        if (protocol < request.sinceProtocol()) refuseHere(request, "the connection has protocol version " + protocol);
+        else if (request instanceof BulkFrame.Borrow && isToOtherHost)
+            refuseHere(request, "the peer is on another host");
         else outbox.addSmall(() -> channel.write(request));
         return true;
     }
 
-    /** Answers in the place of a peer that would close the connection for an unknown request. */
-    private void refuseHere(BulkFrame.Request request) throws IOException {
-        settle(new BulkFrame.Failed(request.id(), "the connection has protocol version " + protocol));
+    /** Answers in the place of a peer that would refuse the request, or close the connection for it. */
+    private void refuseHere(BulkFrame.Request request, String why) {
+        outbox.addSmall(() -> settle(new BulkFrame.Failed(request.id(), why)));
     }
 
     /** Closes the connection. The reader then reports all unanswered requests as lost. */
@@ -220,17 +235,15 @@ final class BulkConnection {
         }
         switch (request) {
             case BulkFrame.ReadObject read ->
-                server.whenReadable(
-                        read,
-                        () -> outbox.addChunk(() -> {
-                            server.answer(read, channel);
-                            unanswered.decrementAndGet();
-                        }));
+                answerChunk(
+                        new Subject.ObjectBytes(read.key()),
+                        read.offset() + read.length(),
+                        () -> server.answer(read, channel));
             case BulkFrame.ReadBlob read ->
-                outbox.addChunk(() -> {
-                    server.answer(read, channel);
-                    unanswered.decrementAndGet();
-                });
+                answerChunk(
+                        new Subject.BlobBytes(read.sha256()),
+                        read.offset() + read.length(),
+                        () -> server.answer(read, channel));
             case BulkFrame.OfferBlob offer -> later("bulk-offer", () -> server.take(offer, peer));
             case BulkFrame.AskValue ask -> later("bulk-value", () -> server.fulfil(ask, peer));
             case BulkFrame.SaveObject save -> later("bulk-value", () -> server.save(save));
@@ -243,10 +256,19 @@ final class BulkConnection {
             }
             case BulkFrame.AskTurn ask -> turns.ask(ask, this::answer);
             case BulkFrame.EndTurn end -> {
-                turns.end(end.key(), end.whole());
+                turns.end(end.subject(), end.whole());
                 answer(new BulkFrame.Done(end.id()));
             }
         }
+    }
+
+    /** Queues the answer at once, unless this process is still waiting for the bytes before this offset. */
+    private void answerChunk(Subject subject, long endBytes, Outbox.Job answer) {
+        Runnable queue = () -> outbox.addChunk(() -> {
+            answer.write();
+            unanswered.decrementAndGet();
+        });
+        served.arrival(subject).ifPresentOrElse(arrival -> arrival.await(endBytes, queue), queue);
     }
 
     /** Answers on a separate thread, because the work may take long. */

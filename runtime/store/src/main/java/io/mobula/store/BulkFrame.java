@@ -14,7 +14,12 @@ sealed interface BulkFrame {
     /** Number of the request, counted by the side that sent it. An answer has the number of its request. */
     int id();
 
-    sealed interface Request extends BulkFrame {}
+    sealed interface Request extends BulkFrame {
+        /** A peer with an earlier protocol version would close the connection for this request. */
+        default int sinceProtocol() {
+            return 0;
+        }
+    }
 
     sealed interface Answer extends BulkFrame {}
 
@@ -36,19 +41,29 @@ sealed interface BulkFrame {
     record OfferBlob(int id, String sha256, long sizeBytes) implements Request {}
 
     /**
-     * Asks for a turn to read a large object. Answered with {@link Done} when the sender may read it here, or with {@link Elsewhere} if it should read another copy.
+     * Asks for a turn to read a large object or blob. Answered with {@link Done} when the sender may read it here, or with {@link Elsewhere} if it should read another copy.
      *
      * @param insists true to get the turn here and at once
      * @param forwards whether the sender serves the bytes while they arrive (BULK-8)
      */
-    record AskTurn(int id, CopyKey key, boolean insists, boolean forwards) implements Request {}
+    record AskTurn(int id, Subject subject, boolean insists, boolean forwards) implements Request {
+        @Override
+        public int sinceProtocol() {
+            return subject.turnsSinceProtocol();
+        }
+    }
 
     /**
      * Ends a turn.
      *
      * @param whole whether the sender has the whole object now, so that others can read it there
      */
-    record EndTurn(int id, CopyKey key, boolean whole) implements Request {}
+    record EndTurn(int id, Subject subject, boolean whole) implements Request {
+        @Override
+        public int sinceProtocol() {
+            return subject.turnsSinceProtocol();
+        }
+    }
 
     /** Asks a node to store or load a durable value. The node may read the value's bytes over this connection. Answered with {@link Done}. */
     record AskValue(int id, ValueRequest request, DurableValue value) implements Request {}
@@ -59,6 +74,11 @@ sealed interface BulkFrame {
     /** A request about loans (BULK-6). */
     sealed interface LoanRequest extends Request {
         int SINCE_PROTOCOL = 7;
+
+        @Override
+        default int sinceProtocol() {
+            return SINCE_PROTOCOL;
+        }
     }
 
     /**

@@ -139,13 +139,13 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
 
     /** Reads an object into the target, which must have the object's size. After the future is complete, nothing is written to the target any more. */
     public CompletableFuture<Void> fetch(CopyKey key, MemorySegment target) {
-        return read(new ChunkedRead(new ChunkedRead.Subject.ObjectBytes(key), 0, target));
+        return read(new ChunkedRead(new Subject.ObjectBytes(key), 0, target));
     }
 
     /** Copies a blob from the peer to the stream. Blocks. */
     @Override
     public void fetch(Manifest.Entry blob, OutputStream into) throws IOException {
-        new BlobReader(this, blob).copyTo(into);
+        new BlobReader(blob, into).readRest(this, ChunkedRead.Pace.SHARED);
     }
 
     /** Offers a blob to the peer, which reads it from this process's {@link ServedData#blobs}. Completes when the peer has stored it. */
@@ -186,21 +186,21 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
     }
 
     /**
-     * Asks for a turn to read a large object. Completes with {@link BulkFrame.Done} when this process may read it from the peer, or with {@link BulkFrame.Elsewhere}. A caller that does not want to
+     * Asks for a turn to read a large object or blob. Completes with {@link BulkFrame.Done} when this process may read it from the peer, or with {@link BulkFrame.Elsewhere}. A caller that does not want to
      * wait any longer completes the future itself.
      *
      * @param insists true to read from the peer at once, even if others read there
      */
-    CompletableFuture<BulkFrame.Answer> askTurn(CopyKey key, boolean insists, boolean forwards) {
-        return send(id -> new BulkFrame.AskTurn(id, key, insists, forwards));
+    CompletableFuture<BulkFrame.Answer> askTurn(Subject subject, boolean insists, boolean forwards) {
+        return send(id -> new BulkFrame.AskTurn(id, subject, insists, forwards));
     }
 
     /** Tells the peer that the turn is over. Sent only once, and only if there is a connection, because a turn ends with its connection anyway. */
-    void endTurn(CopyKey key, boolean whole) {
+    void endTurn(Subject subject, boolean whole) {
         synchronized (this) {
             if (connection.isEmpty()) return;
         }
-        var _ = send(id -> new BulkFrame.EndTurn(id, key, whole)).cancel(false);
+        var _ = send(id -> new BulkFrame.EndTurn(id, subject, whole)).cancel(false);
     }
 
     /** Sends a request whose answer has no payload, and repeats it over the next connection if necessary. */

@@ -23,17 +23,16 @@ final class BulkServer {
         this.served = served;
     }
 
-    /** Runs the action at once, unless this process is still waiting for the requested bytes. */
-    void whenReadable(BulkFrame.ReadObject read, Runnable action) {
-        Arrival arrival = served.objects().arrivals().get(read.key());
-        if (arrival == null) action.run();
-        else arrival.await(read.offset() + read.length(), action);
+    /** Answers with bytes that are still arriving here. Returns false if there are none. */
+    private boolean forward(Subject subject, int id, long offset, int length, FrameChannel channel) throws IOException {
+        Optional<Arrival> arrival = served.arrival(subject);
+        if (arrival.isEmpty() || !arrival.get().read(offset, scratch(length))) return false;
+        channel.write(new BulkFrame.Data(id, length), scratch.flip());
+        return true;
     }
 
     void answer(BulkFrame.ReadObject read, FrameChannel channel) throws IOException {
-        Arrival arrival = served.objects().arrivals().get(read.key());
-        if (arrival != null && arrival.read(read.offset(), scratch(read.length()))) {
-            channel.write(new BulkFrame.Data(read.id(), read.length()), scratch.flip());
+        if (forward(new Subject.ObjectBytes(read.key()), read.id(), read.offset(), read.length(), channel)) {
             served.objects().countOut(read.length());
             return;
         }
@@ -71,6 +70,7 @@ final class BulkServer {
     }
 
     void answer(BulkFrame.ReadBlob read, FrameChannel channel) throws IOException {
+        if (forward(new Subject.BlobBytes(read.sha256()), read.id(), read.offset(), read.length(), channel)) return;
         Optional<Blob> blob = served.blob(read.sha256());
         if (blob.isEmpty()) {
             channel.write(new BulkFrame.NotFound(read.id(), "blob " + read.sha256()));

@@ -1,6 +1,5 @@
 package io.mobula.store;
 
-import io.mobula.core.id.CopyKey;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -14,25 +13,6 @@ import java.util.function.LongConsumer;
  * the future.
  */
 final class ChunkedRead {
-    /** The object or blob to read. */
-    sealed interface Subject {
-        BulkFrame.Request request(int id, long offset, int length);
-
-        record ObjectBytes(CopyKey key) implements Subject {
-            @Override
-            public BulkFrame.Request request(int id, long offset, int length) {
-                return new BulkFrame.ReadObject(id, key, offset, length);
-            }
-        }
-
-        record BlobBytes(String sha256) implements Subject {
-            @Override
-            public BulkFrame.Request request(int id, long offset, int length) {
-                return new BulkFrame.ReadBlob(id, sha256, offset, length);
-            }
-        }
-    }
-
     /**
      * A part of the bytes that is read with one request.
      *

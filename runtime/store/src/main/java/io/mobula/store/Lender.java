@@ -47,7 +47,7 @@ final class Lender {
 
     synchronized BulkFrame.Answer lend(ProcessId peer, BulkFrame.Borrow ask) {
         Optional<ArenaAddress> arena = store.arenaAddress();
-        if (arena.isEmpty()) return new BulkFrame.Done(ask.id());
+        if (arena.isEmpty()) return new BulkFrame.Failed(ask.id(), "this process has no arena now");
         if (!ask.arena().equals(arena.map(ArenaAddress::name))) return new BulkFrame.MapFirst(ask.id(), arena.get());
         Reader reader = readers.computeIfAbsent(
                 peer,

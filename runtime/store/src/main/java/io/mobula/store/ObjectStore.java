@@ -8,6 +8,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.store.SpillPolicy;
 import io.mobula.store.memory.ArenaAddress;
 import io.mobula.store.memory.ArenaMemory;
+import io.mobula.store.memory.DriverMemory;
 import io.mobula.store.memory.NativeMemory;
 import io.mobula.store.memory.ProgramMemory;
 import io.mobula.store.spill.SpillFiles;
@@ -59,7 +60,12 @@ public final class ObjectStore implements AutoCloseable {
         this(StoreSettings.inMemory(new NativeMemory(capacity.count()), Duration.ZERO));
     }
 
-    /** The store of a driver or an embedded node, in process memory. It never spills to disk. */
+    /** The store of a Java driver; see {@link DriverMemory}. It never spills to disk. */
+    public static ObjectStore ofDriver(Bytes capacity, Path arenaFolder) {
+        return new ObjectStore(StoreSettings.inMemory(new DriverMemory(arenaFolder, capacity.count()), PROGRAM_WAIT));
+    }
+
+    /** The store of an embedded node, in process memory. It never spills to disk. */
     public static ObjectStore ofProgram(Bytes capacity) {
         return new ObjectStore(StoreSettings.inMemory(new NativeMemory(capacity.count()), PROGRAM_WAIT));
     }

@@ -1,6 +1,5 @@
 package io.mobula.store;
 
-import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ final class PeerTurns {
 
     private final ReadTurnScheduler readTurns;
     private final ProcessId peer;
-    private final Map<CopyKey, ReadTurn> turns = new HashMap<>();
+    private final Map<Subject, ReadTurn> turns = new HashMap<>();
 
     PeerTurns(ReadTurnScheduler readTurns, ProcessId peer) {
         this.readTurns = readTurns;
@@ -23,23 +22,23 @@ final class PeerTurns {
 
     /** Handles the peer's request for a turn. If the peer asks again for the same object, its earlier turn ends. */
     void ask(BulkFrame.AskTurn ask, Consumer<BulkFrame.Answer> answer) throws BulkProtocolException {
-        end(ask.key(), false);
+        end(ask.subject(), false);
         if (turns.size() >= MAX_TURNS)
             throw new BulkProtocolException("it wants to read more than " + MAX_TURNS + " large objects at a time");
         var turn = new ReadTurn(ask, peer, answer);
-        turns.put(ask.key(), turn);
+        turns.put(ask.subject(), turn);
         if (ask.insists()) readTurns.insisted(turn);
         else readTurns.asked(turn);
     }
 
     /** Ends a turn. Does nothing if it has already ended, for example with an earlier connection. */
-    void end(CopyKey key, boolean whole) {
-        ReadTurn turn = turns.remove(key);
+    void end(Subject subject, boolean whole) {
+        ReadTurn turn = turns.remove(subject);
         if (turn != null) readTurns.ended(turn, whole);
     }
 
     void endAll() {
         readTurns.lost(peer);
-        for (CopyKey key : List.copyOf(turns.keySet())) end(key, false);
+        for (Subject subject : List.copyOf(turns.keySet())) end(subject, false);
     }
 }

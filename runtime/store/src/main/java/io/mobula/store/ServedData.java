@@ -5,6 +5,7 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
 import io.mobula.code.CodeStore;
+import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.durable.ProcessValues;
 import java.util.Optional;
@@ -20,6 +21,7 @@ public final class ServedData {
     private final ObjectStore objects;
     private final BlobSource blobs;
     private final Optional<CodeStore> code;
+    private final PassingBlobs passing = new PassingBlobs();
     private final ReadTurnScheduler readTurns;
     private final Lender lender;
     private volatile Optional<ProcessValues> values = Optional.empty();
@@ -36,7 +38,7 @@ public final class ServedData {
         this.objects = objects;
         this.blobs = blobs;
         this.code = code;
-        this.readTurns = new ReadTurnScheduler(objects);
+        this.readTurns = new ReadTurnScheduler(this);
         this.lender = new Lender(objects);
     }
 
@@ -77,6 +79,19 @@ public final class ServedData {
         return blobs.find(sha256)
                 .or(() -> values.flatMap(durable -> durable.find(sha256)))
                 .or(() -> files.find(sha256));
+    }
+
+    /** Present while this process passes the subject on as it arrives (BULK-8). */
+    Optional<Arrival> arrival(Subject subject) {
+        return switch (subject) {
+            case Subject.ObjectBytes(CopyKey key) ->
+                Optional.ofNullable(objects.arrivals().get(key));
+            case Subject.BlobBytes(String sha256) -> passing.arrival(sha256);
+        };
+    }
+
+    PassingBlobs passing() {
+        return passing;
     }
 
     boolean isReadOnly() {

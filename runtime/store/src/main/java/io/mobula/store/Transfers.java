@@ -3,6 +3,7 @@ package io.mobula.store;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
+import io.mobula.system.Threads;
 import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,15 @@ public final class Transfers {
     private final Function<ProcessId, BulkPeer> peers;
     private final TransferLimits limits;
     private final Borrower borrower;
+    private final Loans loans;
+
+    /** What a process does with a borrowed object (BULK-6). */
+    public enum Loans {
+        /** It reads the object in place, and has no copy. */
+        READ_IN_PLACE,
+        /** It copies the object from there, and gives the loan back at once. The copy can replace a lost value. */
+        COPIED
+    }
 
     // Guarded by this.
     private final Map<CopyKey, Transfer> known = new HashMap<>();
@@ -35,23 +45,26 @@ public final class Transfers {
 
     /** Transfers that always copy. */
     public Transfers(ObjectStore store, Function<ProcessId, BulkPeer> peers, TransferLimits limits) {
-        this(store, peers, limits, _ -> false);
+        this(store, peers, limits, _ -> false, Loans.COPIED);
     }
 
-    /** @param mayLend chooses the processes that {@link #read} asks for loans */
+    /** @param mayLend chooses the processes that are asked for loans */
     public Transfers(
             ObjectStore store,
             Function<ProcessId, BulkPeer> peers,
             TransferLimits limits,
-            Predicate<ProcessId> mayLend) {
+            Predicate<ProcessId> mayLend,
+            Loans loans) {
+        this.loans = loans;
         this.borrower = new Borrower(store, peers, mayLend);
         this.store = store;
         this.peers = peers;
         this.limits = limits;
     }
 
-    /** Like {@link #fetch}, but borrows the object's place at its holder if it can. This store then has no copy. */
+    /** Like {@link #fetch}, but reads the object at its holder if {@link Loans} allows that. This store then has no copy. */
     public CompletableFuture<Pin> read(CopyKey key, ProcessId from, long sizeBytes) {
+        if (loans == Loans.COPIED) return fetch(key, from, sizeBytes);
         Optional<Pin> here = store.pin(key);
         if (here.isPresent()) return CompletableFuture.completedFuture(here.get());
         var pin = new CompletableFuture<Pin>();
@@ -141,9 +154,32 @@ public final class Transfers {
     }
 
     private CompletableFuture<Pin> fetchInto(Transfer transfer, Reservation room) {
+        if (loans == Loans.READ_IN_PLACE) return receiveInto(transfer, room);
+        return CompletableFuture.completedFuture(transfer)
+                .thenCompose(wanted -> borrower.borrow(wanted.key, wanted.from, wanted.sizeBytes))
+                .whenComplete((_, failure) -> {
+                    if (failure != null) room.close();
+                })
+                .thenCompose(lent -> lent.isPresent() ? copyInto(room, lent.get()) : receiveInto(transfer, room));
+    }
+
+    /** Copies on another thread, because this one may be the reader of a connection. */
+    private static CompletableFuture<Pin> copyInto(Reservation room, Pin lent) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (room;
+                            lent) {
+                        room.copy(lent.bytes(), room.memory());
+                        return room.seal();
+                    }
+                },
+                Threads.virtual("bulk-copy")::start);
+    }
+
+    private CompletableFuture<Pin> receiveInto(Transfer transfer, Reservation room) {
         SharedRead read;
         try {
-            read = new SharedRead(peers, store.arrivals(), transfer, room.memory(), SharedRead.TurnTimeouts.DEFAULT);
+            read = new SharedRead(peers, store.arrivals(), transfer, room.memory(), ReaderTurns.Timeouts.DEFAULT);
         } catch (RuntimeException | Error noPeer) {
             room.close();
             throw noPeer;

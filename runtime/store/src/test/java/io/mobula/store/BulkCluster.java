@@ -26,7 +26,7 @@ final class BulkCluster implements AutoCloseable {
         final ProcessId id;
         final ObjectStore objects = new ObjectStore(Bytes.mebi(STORE_MIB));
         final Transfers transfers = new Transfers(objects, this::peer, TransferLimits.DEFAULT);
-        private final ServedData host = new ServedData(objects, _ -> Optional.empty(), Optional.empty());
+        final ServedData host = new ServedData(objects, _ -> Optional.empty(), Optional.empty());
         private final Map<ProcessId, BulkPeer> peers = new ConcurrentHashMap<>();
 
         Member(ProcessId id) {

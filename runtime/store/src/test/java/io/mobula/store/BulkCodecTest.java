@@ -1,6 +1,7 @@
 package io.mobula.store;
 
 import static io.mobula.store.Samples.key;
+import static io.mobula.store.Samples.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,11 +40,17 @@ class BulkCodecTest {
                 Arguments.of(new BulkFrame.Done(6), "08063a00"),
                 Arguments.of(new BulkFrame.Failed(7, "y"), "080742030a0179"),
                 Arguments.of(
-                        new BulkFrame.AskTurn(8, key(5), true, false),
+                        new BulkFrame.AskTurn(8, object(5), true, false),
                         "08084a200a1c0905000000000000001105000000000000001a0608011007200120051001"),
                 Arguments.of(
-                        new BulkFrame.EndTurn(9, key(5), true),
+                        new BulkFrame.EndTurn(9, object(5), true),
                         "080952200a1c0905000000000000001105000000000000001a0608011007200120051001"),
+                Arguments.of(
+                        new BulkFrame.AskTurn(8, new Subject.BlobBytes("ab".repeat(32)), false, true),
+                        "08084a2418012220" + "ab".repeat(32)),
+                Arguments.of(
+                        new BulkFrame.EndTurn(9, new Subject.BlobBytes("ab".repeat(32)), true),
+                        "0809522410011a20" + "ab".repeat(32)),
                 Arguments.of(
                         new BulkFrame.Elsewhere(10, new ProcessId(ProcessId.Kind.NODE, 2, 3, 4)),
                         "080a5a080a06100218032004"),

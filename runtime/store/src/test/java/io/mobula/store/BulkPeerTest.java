@@ -2,6 +2,7 @@ package io.mobula.store;
 
 import static io.mobula.store.Samples.bytes;
 import static io.mobula.store.Samples.key;
+import static io.mobula.store.Samples.object;
 import static io.mobula.store.Samples.put;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -309,7 +310,7 @@ class BulkPeerTest {
         List<String> missing =
                 entries.stream().skip(1).map(Manifest.Entry::sha256).toList();
         CompletableFuture<Void> sent = asker.sendBlobs(new Manifest(entries), missing);
-        var _ = asker.askTurn(key(1), false, false); // this request is sent after the offers
+        var _ = asker.askTurn(object(1), false, false); // this request is sent after the offers
         var offered = new ArrayList<String>();
         try (var other = new FrameChannel(sockets.accepted())) {
             var open = new ArrayDeque<BulkFrame.OfferBlob>();

@@ -14,6 +14,7 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.call.VersionRange;
 import io.mobula.core.id.ProcessId;
+import io.mobula.store.Transfers.Loans;
 import io.mobula.store.memory.ArenaAddress;
 import io.mobula.store.memory.ArenaReaders;
 import io.mobula.store.memory.BorrowedArena;
@@ -59,7 +60,7 @@ class LoansTest {
         holder = store;
         toHolder = peer(HOLDER, reader);
         toReader = peer(Samples.NODE, holder);
-        transfers = new Transfers(reader, _ -> toHolder, TransferLimits.DEFAULT, _ -> true);
+        transfers = new Transfers(reader, _ -> toHolder, TransferLimits.DEFAULT, _ -> true, Loans.READ_IN_PLACE);
     }
 
     private static BulkPeer peer(ProcessId other, ObjectStore own) {
@@ -147,6 +148,51 @@ class LoansTest {
             transfers.fetch(key(2), HOLDER, MIB).get().close();
         }
         assertTrue(reader.keep(key(1)) && reader.keep(key(2)));
+    }
+
+    @Test
+    void aCopyFromTheArenaNeedsNoTransferAndOutlastsTheHolder() throws Exception {
+        start(16);
+        transfers = new Transfers(reader, _ -> toHolder, TransferLimits.DEFAULT, _ -> true, Loans.COPIED);
+        put(holder, 1, bytes(1, 2 * MIB));
+        try (var _ = pin(1, 2 * MIB)) {
+            awaitNoLoans();
+        }
+        toHolder.close();
+        try (Pin pin = pin(1, 2 * MIB)) {
+            assertArrayEquals(bytes(1, 2 * MIB), read(pin));
+        }
+        assertEquals(0, reader.stats().movedInBytes());
+
+        assertThrows(ExecutionException.class, () -> pin(2, MIB));
+        assertEquals(2 * MIB, reader.stats().usedBytes(), "the failed fetch has given its room back");
+    }
+
+    @Test
+    void aJavaDriverLendsOnceItHasStoredMuchAndKeepsItsWholeCapacityBesideTheLoans() throws Exception {
+        start(ObjectStore.ofDriver(Bytes.mebi(64), Path.of("/dev/shm")));
+        connect(VersionRange.CURRENT.max());
+        put(holder, 1, bytes(1, 16 * MIB));
+        pin(1, 16 * MIB).close();
+        assertEquals(16 * MIB, reader.stats().movedInBytes());
+        holder.free(key(1));
+
+        put(holder, 2, bytes(2, 16 * MIB));
+        try (Pin lent = pin(2, 16 * MIB)) {
+            assertEquals(16 * MIB, reader.stats().movedInBytes());
+            holder.free(key(2));
+            put(holder, 3, new byte[64 * MIB]);
+            assertArrayEquals(bytes(2, 16 * MIB), read(lent));
+        }
+        awaitNoLoans();
+    }
+
+    @Test
+    void aJavaDriverWithoutAFolderInMemorySendsCopies() throws Exception {
+        start(ObjectStore.ofDriver(Bytes.mebi(64), folder.resolve("missing")));
+        connect(VersionRange.CURRENT.max());
+        put(holder, 2, new byte[32 * MIB]);
+        assertIsCopied();
     }
 
     @Test

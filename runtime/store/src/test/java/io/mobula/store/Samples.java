@@ -24,6 +24,10 @@ final class Samples {
         return new CopyKey(new RefKey(new ObjectId(n, n), ProcessId.driver(7), n), 0);
     }
 
+    static Subject object(int n) {
+        return new Subject.ObjectBytes(key(n));
+    }
+
     static byte[] bytes(int seed, int size) {
         byte[] bytes = new byte[size];
         new Random(seed).nextBytes(bytes);

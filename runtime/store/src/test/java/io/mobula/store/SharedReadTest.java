@@ -2,6 +2,7 @@ package io.mobula.store;
 
 import static io.mobula.store.Samples.bytes;
 import static io.mobula.store.Samples.key;
+import static io.mobula.store.Samples.object;
 import static io.mobula.store.Samples.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -59,7 +60,7 @@ class SharedReadTest {
     /** Takes a turn at the source and never ends it, so that the source has one more reader. */
     private BulkPeer takeTurn() throws Exception {
         BulkPeer reader = cluster.start().peer(source.id);
-        reader.askTurn(key(1), false, false).get();
+        reader.askTurn(object(1), false, false).get();
         return reader;
     }
 
@@ -84,7 +85,7 @@ class SharedReadTest {
             heard(reader.peer(source.id));
         }
         source.hasSent(8 * SMALL); // all eight wait for a turn
-        for (BulkPeer reader : first) reader.endTurn(key(1), false);
+        for (BulkPeer reader : first) reader.endTurn(object(1), false);
         for (CompletableFuture<Pin> one : fetches) read(one);
         assertTrue(source.sentBytes() <= 3L * LARGE + 8 * SMALL, source.sentBytes() + " bytes sent");
     }
@@ -145,7 +146,7 @@ class SharedReadTest {
         var arrival = new Arrival(MemorySegment.ofArray(large), maxStall);
         arrival.advanceTo(LARGE / 2);
         member.objects.arrivals().put(key(1), arrival);
-        member.peer(source.id).askTurn(key(1), false, true).get();
+        member.peer(source.id).askTurn(object(1), false, true).get();
         return arrival;
     }
 
@@ -196,13 +197,13 @@ class SharedReadTest {
         BulkCluster.Member holder = cluster.start();
         read(holder);
         BulkPeer reader = cluster.start().peer(holder.id);
-        reader.askTurn(key(1), true, false).get();
+        reader.askTurn(object(1), true, false).get();
         byte[] tooMuch = new byte[BulkCluster.STORE_MIB * MIB - LARGE + 1];
         assertThrows(ObjectStoreFullException.class, () -> put(holder.objects, 3, tooMuch));
         holder.objects.free(key(1));
         var target = MemorySegment.ofArray(new byte[LARGE]);
         assertEquals(TransferException.Reason.NOT_FOUND, failure(reader.fetch(key(1), target)));
-        assertEquals(TransferException.Reason.NOT_FOUND, failure(reader.askTurn(key(1), true, false)));
+        assertEquals(TransferException.Reason.NOT_FOUND, failure(reader.askTurn(object(1), true, false)));
         put(holder.objects, 3, tooMuch);
     }
 
@@ -211,11 +212,11 @@ class SharedReadTest {
         takeTurn();
         takeTurn();
         BulkCluster.Member reader = cluster.start();
-        CompletableFuture<BulkFrame.Answer> waiting = reader.peer(source.id).askTurn(key(1), false, false);
+        CompletableFuture<BulkFrame.Answer> waiting = reader.peer(source.id).askTurn(object(1), false, false);
         heard(reader.peer(source.id));
         assertFalse(waiting.isDone());
         var target = new byte[LARGE];
-        var impatient = new SharedRead.TurnTimeouts(Duration.ofMillis(1), Long.MAX_VALUE, Duration.ZERO);
+        var impatient = new ReaderTurns.Timeouts(Duration.ofMillis(1), Long.MAX_VALUE, Duration.ZERO);
         new SharedRead(
                         cluster.start()::peer,
                         new HashMap<>(),
@@ -233,7 +234,7 @@ class SharedReadTest {
         BulkPeer first = takeTurn();
         takeTurn();
         CompletableFuture<BulkFrame.Answer> next =
-                cluster.start().peer(source.id).askTurn(key(1), false, false);
+                cluster.start().peer(source.id).askTurn(object(1), false, false);
         first.close();
         assertTrue(next.get() instanceof BulkFrame.Done);
     }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.SavedValue;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -12,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Executors pass a large value on while they receive it (BULK-8). */
+/** Nodes and executors pass a large value on while they receive it (BULK-8). */
 @Tag("slow")
 class ChainsProcessIT {
 
@@ -22,29 +25,57 @@ class ChainsProcessIT {
     @Test
     @Timeout(600)
     void allReadersGetTheValueAlthoughOneOfThemIsKilled() throws Exception {
-        try (var cluster = LocalCluster.start(NODES.size(), List.of("store.memory=256 MiB"));
+        try (var cluster = LocalCluster.start(NODES.size() + 1, List.of("store.memory=512 MiB"));
                 Mobula mobula = cluster.connect()) {
-            for (String victim : NODES) {
-                List<Long> pids = mobula.getAll(NODES.stream()
-                        .map(node -> mobula.task()
-                                .onNode(node)
-                                .<Long>submit(() -> ProcessHandle.current().pid()))
-                        .toList());
-                long[] numbers = new SplittableRandom(NODES.indexOf(victim))
-                        .longs(NUMBERS)
-                        .toArray();
-                ObjectRef<long[]> value = mobula.put(numbers);
-                long sentBytes = mobula.cluster().traffic().sentBytes();
+            // An executor owns the value. Readers on this machine would borrow it from a driver.
+            for (String victim : NODES)
+                mobula.task()
+                        .onNode("node-5")
+                        .maxRetries(0)
+                        .submit(() -> broadcastAndKill(victim))
+                        .get();
+        }
+    }
 
-                List<ObjectRef<Integer>> hashes = NODES.stream()
-                        .map(node -> mobula.task().onNode(node).<Integer>submit(() -> Arrays.hashCode(value.get())))
-                        .toList();
-                while (mobula.cluster().traffic().sentBytes() < sentBytes + NUMBERS) Thread.sleep(1);
-                ProcessHandle.of(pids.get(NODES.indexOf(victim))).orElseThrow().destroyForcibly();
+    private static void broadcastAndKill(String victim) {
+        Mobula mobula = Mobula.current();
+        List<Long> pids = mobula.getAll(NODES.stream()
+                .map(node -> mobula.task()
+                        .onNode(node)
+                        .<Long>submit(() -> ProcessHandle.current().pid()))
+                .toList());
+        long[] numbers =
+                new SplittableRandom(NODES.indexOf(victim)).longs(NUMBERS).toArray();
+        ObjectRef<long[]> value = mobula.put(numbers);
+        long sentBytes = mobula.cluster().traffic().sentBytes();
 
-                assertEquals(Collections.nCopies(NODES.size(), Arrays.hashCode(numbers)), mobula.getAll(hashes));
-                value.release();
-            }
+        List<ObjectRef<Integer>> hashes = NODES.stream()
+                .map(node -> mobula.task().onNode(node).<Integer>submit(() -> Arrays.hashCode(value.get())))
+                .toList();
+        while (mobula.cluster().traffic().sentBytes() < sentBytes + NUMBERS)
+            mobula.await(hashes, 1, Duration.ofMillis(1)).ready().forEach(ObjectRef::get); // throws if one has failed
+        ProcessHandle.of(pids.get(NODES.indexOf(victim))).orElseThrow().destroyForcibly();
+
+        assertEquals(Collections.nCopies(NODES.size(), Arrays.hashCode(numbers)), mobula.getAll(hashes));
+        value.release();
+    }
+
+    @Test
+    @Timeout(600)
+    void allNodesReadADurableValueAtOnce() throws Exception {
+        try (var cluster = LocalCluster.start(NODES.size(), List.of());
+                Mobula mobula = cluster.connect()) {
+            long[] numbers = new SplittableRandom(1).longs(NUMBERS).toArray();
+            SavedValue saved = RunStorage.of(mobula).save(numbers, "numbers");
+
+            List<ObjectRef<Integer>> hashes = NODES.stream()
+                    .map(node -> mobula.task()
+                            .onNode(node)
+                            .<Integer>submit(() -> Arrays.hashCode((long[]) RunStorage.of(Mobula.current())
+                                    .load(saved, ChainsProcessIT.class.getClassLoader()))))
+                    .toList();
+
+            assertEquals(Collections.nCopies(NODES.size(), Arrays.hashCode(numbers)), mobula.getAll(hashes));
         }
     }
 }

@@ -50,7 +50,7 @@ class ObjectsProcessIT {
                         },
                         bytes -> bytes <= before);
             }
-            assertTrue(mobula.cluster().traffic().sentBytes() >= (long) OBJECTS * BYTES);
+            assertTrue(mobula.cluster().traffic().sentBytes() >= BYTES); // later ones are lent
         }
     }
 
