@@ -81,9 +81,12 @@ def _indexes(length: int, count: int) -> list[int]:
 
 
 def data_of(modules: Collection[str]) -> list[str]:
-    """The name and checksum of the data in each global of these imported modules."""
-    reads = [(module, tuple(path)) for module, path, _ in _in_program if module in modules]
-    return [_labelled(read, checksums_of(sys.modules[read[0]], read[1])[0]) for read in reads]
+    """The name and checksum of each global of these imported modules whose data the program does not have."""
+    return [
+        _labelled((module, tuple(path)), here)
+        for module, path, expected in _in_program
+        if module in modules and (here := checksums_of(sys.modules[module], path)[0]) != (expected or NO_NUMBERS)[0]
+    ]
 
 
 def _labelled(read: Read, checksum: str) -> str:

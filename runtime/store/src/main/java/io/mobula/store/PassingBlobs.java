@@ -21,11 +21,12 @@ import java.util.UUID;
  * <p>Thread safety: any thread.
  */
 final class PassingBlobs {
-    /** The disk must have room for this many copies of a blob, so that the passing one never displaces the final one. */
+    /** The disk must have room for this many times all passing blobs, so that they displace no final file. */
     private static final int FREE_COPIES = 4;
 
     private static final class Copy {
         final FileChannel file;
+        final long sizeBytes;
         final Arrival arrival;
 
         /** Guarded by the enclosing object. */
@@ -33,6 +34,7 @@ final class PassingBlobs {
 
         Copy(FileChannel file, long sizeBytes, Duration maxStall) {
             this.file = file;
+            this.sizeBytes = sizeBytes;
             this.arrival = new Arrival((offset, into) -> fill(file, offset, into), sizeBytes, maxStall);
         }
     }
@@ -86,7 +88,7 @@ final class PassingBlobs {
     /** Empty if the blob is passing already, or if the folder has no room for it. */
     Optional<Use> begin(Manifest.Entry blob, Path folder, Duration maxStall) {
         try {
-            if (Files.getFileStore(folder).getUsableSpace() / FREE_COPIES < blob.sizeBytes()) return Optional.empty();
+            long roomBytes = Files.getFileStore(folder).getUsableSpace() / FREE_COPIES;
             FileChannel file = FileChannel.open(
                     folder.resolve("passing-" + UUID.randomUUID()),
                     StandardOpenOption.CREATE_NEW,
@@ -95,7 +97,11 @@ final class PassingBlobs {
                     StandardOpenOption.DELETE_ON_CLOSE);
             var copy = new Copy(file, blob.sizeBytes(), maxStall);
             synchronized (this) {
-                if (copies.putIfAbsent(blob.sha256(), copy) == null) return Optional.of(new Use(blob.sha256(), copy));
+                long passingBytes = copies.values().stream()
+                        .mapToLong(other -> other.sizeBytes)
+                        .sum();
+                if (passingBytes + copy.sizeBytes <= roomBytes && copies.putIfAbsent(blob.sha256(), copy) == null)
+                    return Optional.of(new Use(blob.sha256(), copy));
             }
             file.close();
             return Optional.empty();

@@ -33,7 +33,7 @@ final class RoomQueue {
         var wanted = new RoomRequest(object, object.sinceNanos + wait.toNanos());
         boolean taken;
         synchronized (state) {
-            long capacity = state.memory.capacityBytes();
+            long capacity = state.memory.maxObjectBytes();
             if (state.closed) throw closed();
             StoredObject before = state.objects.get(object.key);
             if (before != null && before.state != StoredObject.State.LOST)

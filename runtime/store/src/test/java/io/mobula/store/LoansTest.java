@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.call.VersionRange;
@@ -183,6 +184,8 @@ class LoansTest {
             holder.free(key(2));
             put(holder, 3, new byte[64 * MIB]);
             assertArrayEquals(bytes(2, 16 * MIB), read(lent));
+            var tooLarge = new NewObject(key(4), CopyKind.PRIMARY, 65 * MIB, "put");
+            assertThrows(ObjectStoreFullException.class, () -> holder.reserveLater(tooLarge));
         }
         awaitNoLoans();
     }

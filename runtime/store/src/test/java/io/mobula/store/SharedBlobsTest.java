@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -162,6 +163,18 @@ class SharedBlobsTest {
         second.toEnd();
         first.toEnd();
         assertFalse(cluster.hasDialed(second.member, first.member));
+    }
+
+    @Test
+    void allPassingBlobsTogetherTakeAtMostAQuarterOfTheFreeDisk() throws IOException {
+        long sixth = Files.getFileStore(folder).getUsableSpace() / 6;
+        var passing = new PassingBlobs();
+        var other = new Manifest.Entry("other", "cd".repeat(32), sixth);
+        try (var _ = passing.begin(new Manifest.Entry("one", BLOB.sha256(), sixth), folder, Duration.ZERO)
+                .orElseThrow()) {
+            assertEquals(Optional.empty(), passing.begin(other, folder, Duration.ZERO));
+        }
+        passing.begin(other, folder, Duration.ZERO).orElseThrow().close();
     }
 
     @Test

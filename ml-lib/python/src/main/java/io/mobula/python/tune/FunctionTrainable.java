@@ -1,7 +1,6 @@
 package io.mobula.python.tune;
 
 import io.mobula.api.Gpus;
-import io.mobula.api.ObjectRef;
 import io.mobula.api.TaskBuilder;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.AddedField;
@@ -57,9 +56,8 @@ public record FunctionTrainable(
         FunctionTrainable self = this;
         String step = StepContext.find().map(StepContext::idempotencyKey).orElse("");
         try {
-            List<String> repeatable = loadTwice(tasks.name(sweep + "/import"));
             Checked checked = tasks.name(sweep + "/check")
-                    .submit(() -> self.check(sweep, step, start, repeatable))
+                    .submit(() -> self.check(sweep, step, start))
                     .get();
             if (!reusesProcesses && checked.importSeconds >= SLOW_IMPORT_SECONDS)
                 LOG.warn(
@@ -76,31 +74,12 @@ public record FunctionTrainable(
         }
     }
 
-    /**
-     * Imports the function in two workers at once, which the trials then reuse. Returns the data on which both agree, so
-     * that the check needs no further process to tell it from random data.
-     */
-    private List<String> loadTwice(TaskBuilder tasks) {
-        if (!reusesProcesses || !secrets.isEmpty() || tracking.isPresent()) return List.of();
-        FunctionTrainable self = this;
-        ObjectRef<List<String>> first = tasks.submit(() -> self.load());
-        ObjectRef<List<String>> second = tasks.submit(() -> self.load());
-        return first.get().stream().filter(second.get()::contains).toList();
-    }
-
-    private List<String> load() throws InterruptedException {
-        if (!Gpus.current().isEmpty()) return List.of(); // no trial would get this worker
-        try (PythonWorker worker = PythonWorker.shared(function.source())) {
-            return List.of(worker.call(String[].class, "mobula._worker.trial:load", function.target()));
-        }
-    }
-
-    private Checked check(String sweep, String step, PreparedTrainable.Start start, List<String> repeatable)
+    private Checked check(String sweep, String step, PreparedTrainable.Start start)
             throws IOException, InterruptedException {
         Map<String, String> variables = variables();
-        double seconds = importSeconds(variables, repeatable);
+        double seconds = importSeconds(variables);
         // After the first import the node preloads the usual libraries, so only the second tells what a trial takes.
-        if (!reusesProcesses && seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables, repeatable);
+        if (!reusesProcesses && seconds >= SLOW_IMPORT_SECONDS) seconds = importSeconds(variables);
         if (tracking.isEmpty()) return new Checked(seconds, tracking);
         return new Checked(seconds, Optional.of(tracking.get().withParent(sweep, step, start, variables)));
     }
@@ -125,17 +104,29 @@ public record FunctionTrainable(
         }
     }
 
-    private double importSeconds(Map<String, String> variables, List<String> repeatable) throws InterruptedException {
-        try (PythonWorker worker = reusesProcesses && variables.isEmpty()
-                ? PythonWorker.shared(function.source())
-                : PythonWorker.start(function.source(), variables)) {
-            return worker.call(
-                    Double.class,
-                    "mobula._worker.trial:check",
-                    function.target(),
-                    List.copyOf(function.keywords().keySet()),
-                    repeatable);
+    private double importSeconds(Map<String, String> variables) throws InterruptedException {
+        if (!reusesProcesses || !variables.isEmpty() || !Gpus.current().isEmpty())
+            try (PythonWorker worker = PythonWorker.start(function.source(), variables)) {
+                return checkIn(worker, List.of());
+            }
+        // The trials reuse both workers. The imports follow each other, because the first may download files.
+        try (PythonWorker first = PythonWorker.shared(function.source());
+                PythonWorker second = PythonWorker.shared(function.source())) {
+            List<String> data = importIn(first);
+            List<String> again = data.isEmpty() ? data : importIn(second);
+            return checkIn(first, data.stream().filter(again::contains).toList());
         }
+    }
+
+    /** Describes the data that the import has made, and that may be random. */
+    private List<String> importIn(PythonWorker worker) throws InterruptedException {
+        return List.of(worker.call(String[].class, "mobula._worker.trial:load", function.target()));
+    }
+
+    /** @param repeatable data on which two imports agree */
+    private double checkIn(PythonWorker worker, List<String> repeatable) throws InterruptedException {
+        List<String> keywords = List.copyOf(function.keywords().keySet());
+        return worker.call(Double.class, "mobula._worker.trial:check", function.target(), keywords, repeatable);
     }
 
     @Override

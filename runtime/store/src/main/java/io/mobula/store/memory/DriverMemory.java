@@ -107,6 +107,11 @@ public final class DriverMemory implements Memory {
     }
 
     @Override
+    public long maxObjectBytes() {
+        return rest.capacityBytes();
+    }
+
+    @Override
     public long usedBytes() {
         return sharedBytes() + rest.usedBytes();
     }

@@ -31,6 +31,11 @@ public interface Memory {
 
     long capacityBytes();
 
+    /** The size above which an object never fits. */
+    default long maxObjectBytes() {
+        return capacityBytes();
+    }
+
     long usedBytes();
 
     /** Free memory that the process has already got from the system. */
