@@ -234,13 +234,9 @@ final class DeploymentClient {
 
     private void failAfter(Duration limit, PendingRequest request, Supplier<MobulaException> failure) {
         if (request.answer().isDone()) return;
-        Timeout end = Timers.requests()
-                .newTimeout(
-                        _ -> {
-                            if (!request.isStreaming()) cancel(request, failure.get());
-                        },
-                        limit.toNanos(),
-                        TimeUnit.NANOSECONDS);
+        Timeout end = Timers.timeout(limit, () -> {
+            if (!request.isStreaming()) cancel(request, failure.get());
+        });
         var _ = request.answer().whenComplete((_, _) -> end.cancel());
     }
 

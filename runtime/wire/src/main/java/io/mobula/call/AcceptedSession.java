@@ -77,7 +77,7 @@ final class AcceptedSession extends SocketSession {
      * @return whether anything has happened since the last tick
      */
     boolean tick() {
-        if (needsWriter()) readers.monitor().noteHelp();
+        if (isDirty() && !writing.isLocked()) readers.monitor().noteHelp();
         flushAtOnce();
         long now = frameCount();
         quietTicks = now == movementBefore ? quietTicks + 1 : 0;

@@ -62,7 +62,7 @@ abstract sealed class SocketSession implements Session permits DialedSession, Ac
     final Parking parking;
     private final ProcessId peer;
     final SessionHandler handler;
-    private final ReentrantLock writing = new ReentrantLock();
+    final ReentrantLock writing = new ReentrantLock();
 
     /** Guarded by its own monitor, as is {@link #dirty}. */
     private final Outbound outbound;
@@ -372,11 +372,6 @@ abstract sealed class SocketSession implements Session permits DialedSession, Ac
 
     final boolean isDirty() {
         return dirty;
-    }
-
-    /** Whether frames are unwritten, and no thread is writing them. */
-    final boolean needsWriter() {
-        return dirty && !writing.isLocked();
     }
 
     final long frameCount() {

@@ -3,7 +3,9 @@ package io.mobula.serve.routing;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.run.reuse.JobEnd;
 import io.netty.util.HashedWheelTimer;
+import io.netty.util.Timeout;
 import io.netty.util.Timer;
+import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -27,8 +29,8 @@ public final class Timers {
     private Timers() {}
 
     /** For the timeouts of requests. Cheap to start and cancel in large numbers, and precise to 50 ms. */
-    public static Timer requests() {
-        return ofJob.requests;
+    public static Timeout timeout(Duration limit, Runnable action) {
+        return ofJob.requests.newTimeout(_ -> action.run(), limit.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** For short waits that need precision, such as those of batches, and for repeated tasks. */
