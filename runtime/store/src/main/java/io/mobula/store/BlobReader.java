@@ -39,7 +39,7 @@ final class BlobReader {
             }
             Chunk first = asked.remove();
             await(first.here);
-            into.write(first.bytes.array(), 0, first.bytes.limit());
+            into.write(first.bytes.array(), first.bytes.arrayOffset(), first.bytes.limit());
             writtenBytes += first.bytes.limit();
             spare.add(first.bytes);
         }
