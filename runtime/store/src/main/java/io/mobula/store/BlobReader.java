@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Copies a blob to a stream in chunks. It fetches the next chunks while it writes one. Confined to one thread. */
 final class BlobReader {
-    private record Chunk(ByteBuffer bytes, CompletableFuture<Void> here) {}
+    @SuppressWarnings("ArrayRecordComponent") // chunks are never compared
+    private record Chunk(byte[] buffer, int length, CompletableFuture<Void> here) {}
 
     private final Manifest.Entry blob;
     private final OutputStream into;
@@ -27,21 +27,21 @@ final class BlobReader {
     void readRest(BulkPeer peer, ChunkedRead.Pace pace) throws IOException {
         var subject = new Subject.BlobBytes(blob.sha256());
         var asked = new ArrayDeque<Chunk>();
-        var spare = new ArrayDeque<ByteBuffer>();
+        var spare = new ArrayDeque<byte[]>();
         long next = writtenBytes;
         while (writtenBytes < blob.sizeBytes()) {
             while (asked.size() < BulkPeer.WINDOW_CHUNKS && next < blob.sizeBytes()) {
                 int length = (int) Math.min(pace.chunkBytes(), blob.sizeBytes() - next);
-                ByteBuffer bytes = (spare.isEmpty() ? ByteBuffer.allocate(length) : spare.remove()).limit(length);
-                var read = new ChunkedRead(subject, next, MemorySegment.ofBuffer(bytes), pace, _ -> {});
-                asked.add(new Chunk(bytes, peer.read(read)));
+                byte[] buffer = spare.isEmpty() ? new byte[length] : spare.remove();
+                MemorySegment target = MemorySegment.ofArray(buffer).asSlice(0, length);
+                asked.add(new Chunk(buffer, length, peer.read(new ChunkedRead(subject, next, target, pace, _ -> {}))));
                 next += length;
             }
             Chunk first = asked.remove();
             await(first.here);
-            into.write(first.bytes.array(), first.bytes.arrayOffset(), first.bytes.limit());
-            writtenBytes += first.bytes.limit();
-            spare.add(first.bytes);
+            into.write(first.buffer, 0, first.length);
+            writtenBytes += first.length;
+            spare.add(first.buffer);
         }
     }
 
