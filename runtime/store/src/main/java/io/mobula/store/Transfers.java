@@ -28,11 +28,11 @@ public final class Transfers {
     private final Borrower borrower;
     private final Loans loans;
 
-    /** What a process does with a borrowed object (BULK-6). */
+    /** The ways to use an object that another process has lent from its arena (BULK-6). */
     public enum Loans {
-        /** It reads the object in place, and has no copy. */
+        /** The borrower reads the object in place, and has no copy. */
         READ_IN_PLACE,
-        /** It copies the object from there, and gives the loan back at once. The copy can replace a lost value. */
+        /** The borrower copies the object, and gives the loan back at once. The copy can replace a lost value. */
         COPIED
     }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The memory of a Java driver. It begins as process memory. Once the program has stored many large bytes, further large
+ * The memory of a Java driver. It begins as process memory. Once the program has stored many bytes in large objects, further large
  * objects go into an arena, where executors on this machine read them in place (BULK-6).
  *
  * <p>An arena never shrinks, its free room may be in pieces, and an executor may keep a place until its next garbage
@@ -16,7 +16,7 @@ public final class DriverMemory implements Memory {
     /** Executors copy a smaller object anyway. */
     static final long MIN_OBJECT_BYTES = 1 << 20;
 
-    /** Sending this many bytes over a socket takes about as long as opening an arena. */
+    /** A program that stores fewer bytes in large objects is spared the cost of opening an arena. */
     static final long OPENS_AFTER_BYTES = 32 << 20;
 
     /** The arena has at most this part of the other capacity, and of the folder's free space, which nodes need too. */
