@@ -68,7 +68,7 @@ final class PassingBlobs {
             copy.arrival.end();
             try {
                 copy.file.close();
-            } catch (IOException unused) {
+            } catch (IOException _) {
                 // Nobody reads the file any more.
             }
         }
