@@ -2,7 +2,6 @@ package io.mobula.store;
 
 import io.mobula.code.Blob;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,15 +21,7 @@ final class Arrival {
 
     private record Waiter(long endBytes, Runnable answer) {}
 
-    /** The place where the bytes arrive. */
-    @FunctionalInterface
-    interface Place {
-        /** Fills the buffer. */
-        void read(long offset, ByteBuffer into) throws IOException;
-    }
-
-    private final Place place;
-    private final long sizeBytes;
+    private final Blob place;
     private final Duration maxStall;
 
     // Guarded by this.
@@ -39,15 +30,13 @@ final class Arrival {
     private boolean hasEnded;
     private Future<?> stallTimer = CompletableFuture.completedFuture(null);
 
-    /** @param maxStall peers stop waiting if no byte has arrived for this long */
-    Arrival(Place place, long sizeBytes, Duration maxStall) {
+    /**
+     * @param place where the bytes arrive
+     * @param maxStall peers stop waiting if no byte has arrived for this long
+     */
+    Arrival(Blob place, Duration maxStall) {
         this.place = place;
-        this.sizeBytes = sizeBytes;
         this.maxStall = maxStall;
-    }
-
-    Arrival(MemorySegment memory, Duration maxStall) {
-        this(new Blob.InSegment(memory)::read, memory.byteSize(), maxStall);
     }
 
     /** The length of the beginning that has no gap. */
@@ -68,7 +57,7 @@ final class Arrival {
     /** Runs the answer when the bytes before this offset have arrived, or when it is no use waiting for them. */
     void await(long endBytes, Runnable answer) {
         synchronized (this) {
-            if (!hasEnded && arrivedBytes < endBytes && endBytes <= sizeBytes) {
+            if (!hasEnded && arrivedBytes < endBytes && endBytes <= place.sizeBytes()) {
                 waiters.add(new Waiter(endBytes, answer));
                 if (waiters.size() == 1) restartTimer();
                 return;

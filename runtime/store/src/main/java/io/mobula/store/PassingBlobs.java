@@ -1,7 +1,7 @@
 package io.mobula.store;
 
+import io.mobula.code.Blob;
 import io.mobula.code.Manifest;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -35,7 +35,7 @@ final class PassingBlobs {
         Copy(FileChannel file, long sizeBytes, Duration maxStall) {
             this.file = file;
             this.sizeBytes = sizeBytes;
-            this.arrival = new Arrival((offset, into) -> fill(file, offset, into), sizeBytes, maxStall);
+            this.arrival = new Arrival(new Blob.InChannel(file, sizeBytes), maxStall);
         }
     }
 
@@ -89,25 +89,30 @@ final class PassingBlobs {
     Optional<Use> begin(Manifest.Entry blob, Path folder, Duration maxStall) {
         try {
             long roomBytes = Files.getFileStore(folder).getUsableSpace() / FREE_COPIES;
+            if (!admits(blob, roomBytes)) return Optional.empty();
             FileChannel file = FileChannel.open(
                     folder.resolve("passing-" + UUID.randomUUID()),
                     StandardOpenOption.CREATE_NEW,
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
-            var copy = new Copy(file, blob.sizeBytes(), maxStall);
             synchronized (this) {
-                long passingBytes = copies.values().stream()
-                        .mapToLong(other -> other.sizeBytes)
-                        .sum();
-                if (passingBytes + copy.sizeBytes <= roomBytes && copies.putIfAbsent(blob.sha256(), copy) == null)
-                    return Optional.of(new Use(blob.sha256(), copy));
+                if (admits(blob, roomBytes)) {
+                    copies.put(blob.sha256(), new Copy(file, blob.sizeBytes(), maxStall));
+                    return use(blob.sha256());
+                }
             }
-            file.close();
+            file.close(); // another fetch has begun meanwhile
             return Optional.empty();
-        } catch (IOException noFile) {
+        } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    private synchronized boolean admits(Manifest.Entry blob, long roomBytes) {
+        long passingBytes =
+                copies.values().stream().mapToLong(other -> other.sizeBytes).sum();
+        return !copies.containsKey(blob.sha256()) && passingBytes + blob.sizeBytes() <= roomBytes;
     }
 
     synchronized Optional<Use> use(String sha256) {
@@ -116,13 +121,5 @@ final class PassingBlobs {
 
     synchronized Optional<Arrival> arrival(String sha256) {
         return Optional.ofNullable(copies.get(sha256)).map(copy -> copy.arrival);
-    }
-
-    private static void fill(FileChannel file, long offset, ByteBuffer into) throws IOException {
-        for (long at = offset; into.hasRemaining(); ) {
-            int count = file.read(into, at);
-            if (count < 0) throw new EOFException("the file ends at " + at);
-            at += count;
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.store;
 
+import io.mobula.code.Blob;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import java.lang.foreign.MemorySegment;
@@ -29,7 +30,7 @@ final class SharedRead {
         this.key = transfer.key;
         this.target = target;
         this.arrivals = arrivals;
-        this.arrival = new Arrival(target, timeouts.stall());
+        this.arrival = new Arrival(new Blob.InSegment(target), timeouts.stall());
         this.turns = new ReaderTurns(
                 peers, peers.apply(transfer.from), new Subject.ObjectBytes(key), target.byteSize(), timeouts);
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.code.Blob;
 import io.mobula.api.error.ObjectStoreFullException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -143,7 +144,7 @@ class SharedReadTest {
 
     /** Starts a reader that stays between the turn and the bytes, until the test supplies them. */
     private Arrival halfway(BulkCluster.Member member, Duration maxStall) throws Exception {
-        var arrival = new Arrival(MemorySegment.ofArray(large), maxStall);
+        var arrival = new Arrival(new Blob.InSegment(MemorySegment.ofArray(large)), maxStall);
         arrival.advanceTo(LARGE / 2);
         member.objects.arrivals().put(key(1), arrival);
         member.peer(source.id).askTurn(object(1), false, true).get();

@@ -71,12 +71,21 @@ public sealed interface Blob {
         @Override
         public void read(long offset, ByteBuffer into) throws IOException {
             try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-                long at = offset;
-                while (into.hasRemaining()) {
-                    int count = channel.read(into, at);
-                    if (count < 0) throw new EOFException(path + " ends at " + at);
-                    at += count;
-                }
+                new InChannel(channel, sizeBytes).read(offset, into);
+            } catch (EOFException tooShort) {
+                throw new EOFException(path + ": " + tooShort.getMessage());
+            }
+        }
+    }
+
+    /** Bytes in an open file. They are valid until the creator of this object closes it. */
+    record InChannel(FileChannel channel, long sizeBytes) implements Blob {
+        @Override
+        public void read(long offset, ByteBuffer into) throws IOException {
+            for (long at = offset; into.hasRemaining(); ) {
+                int count = channel.read(into, at);
+                if (count < 0) throw new EOFException("the file ends at " + at);
+                at += count;
             }
         }
     }
