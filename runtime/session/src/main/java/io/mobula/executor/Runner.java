@@ -24,6 +24,8 @@ import org.slf4j.Logger;
  * at each tick, and wakes another worker if few bodies have started; a long body thus delays the next by a tick or two.
  * If bodies are very short, the monitor puts a worker to sleep, because workers would only contend for cache lines.
  *
+ * <p>Long bodies go to workers directly. Beside them a wake-up is cheap, and the monitor's ticks would interrupt them.
+ *
  * <p>A body that waits for its children keeps its thread. Workers are therefore added more slowly once there are many:
  * otherwise nested tasks would start hundreds of threads.
  */
@@ -114,7 +116,7 @@ public final class Runner {
     }
 
     /**
-     * Declares whether the calling thread empties the queue with {@link #runNext} before it blocks. If so, bodies that
+     * Declares whether the calling thread empties the queue with {@link #runNextIfShort} before it blocks. If so, bodies that
      * it queues wake no worker.
      */
     public void setRunsQueuedBodies(boolean value) {
@@ -139,7 +141,17 @@ public final class Runner {
 
     private void start(BodyRun run) {
         waiting.add(run);
+        if (hasLongBodies() && assignWorker()) return;
         if (awake.get() != 0 || runsQueuedBodies.get() || !wake()) monitor.watch();
+    }
+
+    /** Returns whether a worker will take a queued body without the monitor's help. A body's children stay for its own thread. */
+    private boolean assignWorker() {
+        if (Thread.currentThread() instanceof Worker self && self.isNextTurnFree && workers.contains(self)) {
+            self.isNextTurnFree = false;
+            return true;
+        }
+        return runsQueuedBodies.get() && workers.size() < MANY_WORKERS && wake();
     }
 
     /** Wakes an idle worker or starts a new one. Returns false if no thread could be created. */
@@ -169,11 +181,16 @@ public final class Runner {
         if (task.run instanceof BodyRun run) run.interrupt();
     }
 
-    /** Runs one waiting body on this thread; false if there is none. */
-    public boolean runNext() {
+    /** Runs one waiting body on this thread. Returns false if there is none, or if the bodies are long. */
+    public boolean runNextIfShort() {
+        return !hasLongBodies() && runNext(null);
+    }
+
+    /** @param worker the calling thread, if it will look for another body after this one */
+    private boolean runNext(@Nullable Worker worker) {
         for (BodyRun run; (run = waiting.poll()) != null; ) {
             if (run.claim()) {
-                run(run);
+                run(run, worker);
                 var _ = Thread.interrupted(); // an interrupt left by user code must not reach the next body
                 return true;
             }
@@ -184,12 +201,12 @@ public final class Runner {
     /** Runs the task's body on the calling thread. Returns false if it is not queued, or another thread has it. */
     public boolean runHere(HostedTask task) {
         if (!(task.run instanceof BodyRun run) || !run.claim()) return false;
-        run(run);
+        run(run, null);
         return true;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // the monitor needs only an approximate count
-    private void run(BodyRun run) {
+    private void run(BodyRun run, @Nullable Worker worker) {
         begun++;
         long start = System.nanoTime();
         run.times.startNanos = start;
@@ -204,7 +221,9 @@ public final class Runner {
         if (task == null || outcome == null) return;
         long end = System.nanoTime();
         meanBodyNanos += (Math.min(end - start, LONG_BODY_NANOS) - meanBodyNanos) / 16;
+        if (worker != null) worker.isNextTurnFree = true;
         ended.ended(task, outcome, start, end);
+        if (worker != null) worker.isNextTurnFree = false;
     }
 
     /** Whether the recent bodies have taken more than a tick on average. */
@@ -224,6 +243,9 @@ public final class Runner {
     private final class Worker extends Thread {
         private volatile boolean called;
 
+        /** True while it reports the end of a body, until that has queued another. Confined to this thread. */
+        private boolean isNextTurnFree;
+
         Worker(String name) {
             super(null, null, name, 0, false);
             setDaemon(true);
@@ -235,8 +257,11 @@ public final class Runner {
             try {
                 while (!closed) {
                     boolean leaves = false;
-                    while (!leaves && runNext()) leaves = oneShouldSleep;
-                    if (leaves) oneShouldSleep = false;
+                    while (!leaves && runNext(this)) leaves = oneShouldSleep;
+                    if (leaves) {
+                        oneShouldSleep = false;
+                        monitor.watch(); // a queued body may have counted on this worker
+                    }
                     if ((leaves || !pollBriefly()) && !sleepUntilWoken(leaves)) return;
                 }
             } finally {

@@ -57,7 +57,7 @@ public final class SessionLinks implements Links, SessionHandler, AutoCloseable 
     public SessionLinks(ProcessId self, Dialer dialer, Reachability reachability, SessionLimits limits) {
         this.self = self;
         this.reachability = reachability;
-        ReaderWork bodies = () -> process().runner().runNext();
+        ReaderWork bodies = () -> process().runner().runNextIfShort();
         this.sessions = new Sessions(dialer, reachability, this, self.isNode() ? bodies : () -> false, limits);
     }
 

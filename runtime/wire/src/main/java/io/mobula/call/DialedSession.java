@@ -27,7 +27,7 @@ final class DialedSession extends SocketSession {
     private static final long TICK_NANOS = 200_000;
 
     /** The interval of the background thread while a waiting thread reads and sends for itself. Each tick interrupts a task if all CPUs are busy. */
-    private static final long LED_TICK_NANOS = 4 * TICK_NANOS;
+    private static final long LED_TICK_NANOS = 10 * TICK_NANOS;
 
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(5);
 
@@ -135,6 +135,7 @@ final class DialedSession extends SocketSession {
     private void lead(Wire from, BooleanSupplier done, long deadlineNanos) throws InterruptedException {
         do {
             if (Thread.interrupted()) throw new InterruptedException();
+            flushAtOnce(); // what the handler has answered to the last frames
             receiver.read(from, untilRecheck(deadlineNanos));
         } while (!done.getAsBoolean() && from.isOpen() && System.nanoTime() - deadlineNanos < 0);
     }

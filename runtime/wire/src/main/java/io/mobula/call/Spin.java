@@ -8,6 +8,10 @@ package io.mobula.call;
  */
 final class Spin {
     static final long NANOS = 50_000;
+
+    /** Spinning is useless if the recent waits were longer than this, including their wake-ups. */
+    static final long SHORT_WAIT_NANOS = 4 * NANOS;
+
     private static final long FOREIGN_NANOS = 300_000;
     private static final long BACK_OFF_NANOS = 20_000_000;
     private static volatile long notBefore = System.nanoTime();

@@ -43,6 +43,9 @@ final class Wire implements Closeable {
     /** The registration with {@link IdleWires}; null until the connection is parked for the first time. */
     private volatile @Nullable SelectionKey idleKey;
 
+    /** A moving average of the waits for input. Guarded by the reading role. */
+    private long meanWaitNanos;
+
     // The session's frame count, and since when it has been the same. Used by the connection's thread.
     private long frameCount = -1;
     private long frameCountSinceNanos;
@@ -75,23 +78,31 @@ final class Wire implements Closeable {
     }
 
     /**
-     * Checks for input for a short time, then sleeps until there is input, {@link #wakeReader} is called or the time is
+     * Checks for input for a short time if it has lately come soon. Then sleeps until there is input, {@link #wakeReader} is called or the time is
      * over.
      *
      * @return whether there was input
      */
     boolean fill(long timeoutNanos) throws IOException, FrameInvalidException {
         if (fill()) return true;
-        long now = System.nanoTime();
-        if (Spin.allowed(now)) {
-            long end = now + Math.min(Spin.NANOS, timeoutNanos);
-            while (now < end && Spin.allowed(now)) {
+        long start = System.nanoTime();
+        if (meanWaitNanos < Spin.SHORT_WAIT_NANOS) {
+            long end = start + Math.min(Spin.NANOS, timeoutNanos);
+            for (long now = start; now < end && Spin.allowed(now); ) {
                 now = Spin.yieldOnce(now);
-                if (fill()) return true;
+                if (!fill()) continue;
+                noteWait(now - start);
+                return true;
             }
         }
         select(readable, timeoutNanos);
+        noteWait(System.nanoTime() - start);
         return fill();
+    }
+
+    /** A long wait counts little, so that a single pause does not end the spinning. */
+    private void noteWait(long nanos) {
+        meanWaitNanos += (Math.min(nanos, 3 * Spin.SHORT_WAIT_NANOS) - meanWaitNanos) / 8;
     }
 
     /** Sleeps until there is input, {@link #wakeReader} is called or the time is over. */
