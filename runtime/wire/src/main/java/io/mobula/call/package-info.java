@@ -11,7 +11,7 @@
  *   <tr><th>state<th>dialed end<th>accepted end
  *   <tr><td>no connection<td>{@code session-to-…} dials<td>none; {@code handshake} attaches the next connection
  *   <tr><td>a thread waits for an answer<td>that thread writes and reads; further waiters sleep until it wakes them<td>it sleeps, and {@code reader-N} reads
- *   <tr><td>frames move<td>{@code session-to-…} writes and reads every 200 µs<td>{@code reader-N} reads, runs the tasks and writes; every 200 µs {@code reader-monitor} writes the frames of other threads, and every 2 ms while there are none
+ *   <tr><td>frames move<td>{@code session-to-…} writes and reads every 200 µs<td>{@code reader-N} reads, runs short tasks and writes; every 200 µs {@code reader-monitor} writes the frames of other threads, and every 2 ms while there are none
  *   <tr><td>a task takes long<td>–<td>{@code reader-monitor} gives the connection to another {@code reader-N}
  *   <tr><td>no frame for 2 ms<td>{@code session-to-…} sleeps until input or a {@code nudge}<td>{@code reader-N} sleeps until input
  *   <tr><td>no frame for some seconds<td colspan="2">the connection is <em>parked</em>: its thread leaves, and {@code session-idle} watches the socket and reads signs of life. Any other input, a {@code nudge} or the connection's end starts a thread
