@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Runs each program on one system right after the other, while all servers keep running. So a change of the machine's
- * speed affects the systems alike.
+ * speed affects the systems alike. The rounds of a program follow each other, so that long programs do not let the
+ * servers idle for minutes between those of a short one.
  *
  * @param timers the first one runs first, because the others must print its results
  */
@@ -54,8 +55,8 @@ record ProgramRounds(List<ProgramTimer> timers, List<WholeProgram> programs, Lis
     }
 
     private void takeTurns(List<Column> columns) throws InterruptedException {
-        for (int round = 0; round < rounds; round++)
-            for (WholeProgram program : programs)
+        for (WholeProgram program : programs)
+            for (int round = 0; round < rounds; round++)
                 for (Column column : round % 2 == 0 ? columns : columns.reversed()) column.measure(program);
     }
 }

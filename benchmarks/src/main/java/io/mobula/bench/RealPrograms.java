@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     static final String PREFIX = "real";
     static final List<Benchmark> ALL = WholeProgram.benchmarksOf(WholeProgram.REAL);
 
+    private static final String ON_MOBULA = "on_mobula.py";
     private static final List<WholeProgram> IN_JAVA = List.of(MONTE_CARLO, LARGE_MONTE_CARLO);
     private static final List<WholeProgram> IN_PYTHON = WholeProgram.REAL.stream()
             .filter(program -> !IN_JAVA.contains(program))
@@ -34,7 +36,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     TableMeasurement install(Section section) throws IOException, InterruptedException {
         PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
         if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu");
-        copyScripts();
+        copyScripts(folders);
         var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python())));
         if (options.earlier().isPresent()) systems.add(earlier(options.earlier().get(), ray.python()));
         for (Peer peer : section.peers()) systems.add(peer(peer, ray));
@@ -46,16 +48,16 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     }
 
     /** Within the clone, Mobula would take the requirements of its own {@code pyproject.toml} for the scripts. */
-    private void copyScripts() throws IOException {
-        Files.createDirectory(scripts());
+    private static void copyScripts(Folders folders) throws IOException {
+        Path scripts = Files.createDirectory(scripts(folders));
         try (DirectoryStream<Path> all =
                 Files.newDirectoryStream(folders.programs().resolve("real"), "*.py")) {
-            for (Path script : all) Files.copy(script, scripts().resolve(script.getFileName()));
+            for (Path script : all) Files.copy(script, scripts.resolve(script.getFileName()));
         }
-        Files.copy(folders.programs().resolve("ray_settings.py"), scripts().resolve("ray_settings.py"));
+        Files.copy(folders.programs().resolve("ray_settings.py"), scripts.resolve("ray_settings.py"));
     }
 
-    private Path scripts() {
+    private static Path scripts(Folders folders) {
         return folders.work().resolve("real");
     }
 
@@ -73,6 +75,11 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     private ProgramSystem earlier(Path clone, Path python) throws IOException {
         Path work = Files.createDirectory(folders.work().resolve("earlier"));
         var ofClone = new Folders(clone, folders.programs(), folders.cache(), work);
+        copyScripts(ofClone);
+        // This release's script may use calls that the earlier one lacks.
+        Path own = clone.resolve("benchmarks/programs/real").resolve(ON_MOBULA);
+        if (Files.exists(own))
+            Files.copy(own, scripts(ofClone).resolve(ON_MOBULA), StandardCopyOption.REPLACE_EXISTING);
         Server.Starter node = ProgramSystem.nodeOf(clone, variablesFor(python));
         return onMobula(String.valueOf(clone.getFileName()), Role.EARLIER, ofClone, node, python);
     }
@@ -84,7 +91,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     private ProgramSystem onMobula(String name, Role role, Folders ofClone, Server.Starter node, Path python)
             throws IOException {
         ProgramSystem java = ProgramSystem.mobula(ofClone, node).getLast();
-        Launcher launcher = withScript(java, python, "on_mobula.py", ofClone);
+        Launcher launcher = withScript(java, python, ON_MOBULA, ofClone);
         return new ProgramSystem(name, role, WholeProgram.REAL, java.warmUp(), java.server(), launcher);
     }
 
@@ -103,7 +110,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
                         "env",
                         "PYTHONPATH=" + ofClone.pythonPackage(),
                         python.toString(),
-                        scripts().resolve(script).toString(),
+                        scripts(ofClone).resolve(script).toString(),
                         program.word(),
                         Integer.toString(size),
                         address)
