@@ -113,25 +113,6 @@ def test_a_class_that_comes_back_still_reads_the_programs_variables():
     assert Scaled().read() == get(call.remote(Scaled().read)) == 2
 
 
-def test_the_programs_of_the_manual_run(pytestconfig, capsys):
-    page = (pytestconfig.rootpath / "docs/tasks.md").read_text()
-    exec("".join(re.findall(r"```python\n(.*?)```", page, re.DOTALL)), {"__name__": "__main__"})
-    assert re.search(r"squares.py\n(.+)", page)[1] in capsys.readouterr().out
-
-
-@pytest.mark.parametrize(
-    ("name", "result"),
-    [("README.md", "sums of squares: [1, 5, 14, 30]"), ("docs/guides/scale.md", "8444396 primes below 150000000")],
-)
-def test_each_program_of_a_first_page_prints_what_the_page_shows(name, result, pytestconfig, capsys):
-    page = (pytestconfig.rootpath / name).read_text("utf-8")
-    programs = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
-    assert programs and result in page
-    for program in programs:
-        exec(program, {"__name__": "__main__"})
-        assert result in capsys.readouterr().out
-
-
 def odd_errors():
     class Keywords(Exception):
         def __init__(self, *, code):

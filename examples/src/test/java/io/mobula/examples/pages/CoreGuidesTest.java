@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs the guides to tasks, actors and objects without a cluster. A whole program is taken from its page. All other
- * Java blocks are parts of {@link GuideCases}, and the {@code text} blocks are its output.
+ * Java blocks are parts of {@link GuideCases}, and the {@code text} blocks are its output. {@code
+ * test_remote_pages.py} runs the Python tabs.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class CoreGuidesTest {

@@ -152,7 +152,7 @@ class PagesTest {
         assertEquals("nightly", WorkflowFile.load(file).name());
     }
 
-    /** {@code test_remote_tasks.py} runs the Python program. */
+    /** {@code test_remote_pages.py} runs the Python program. */
     @Test
     void theIndexHasTheProgramsOfTheReadmeAndAFileThatLoads(@TempDir Path folder) throws IOException {
         Page readme = Page.read("README.md");

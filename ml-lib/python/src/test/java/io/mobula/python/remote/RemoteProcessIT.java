@@ -43,14 +43,15 @@ class RemoteProcessIT {
                 "util",
                 "libraries",
                 "scripts",
-                "files"
+                "files",
+                "pages"
             })
     void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
         assertPasses(subject, cluster, "not " + SLOW);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tasks", "programs"})
+    @ValueSource(strings = {"tasks", "pages", "programs"})
     @Tag("slow")
     void theSlowTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
         assertPasses(subject, cluster, SLOW);
