@@ -40,6 +40,17 @@ def in_optuna(name, trials):
     return [trial.params for trial in study.trials]
 
 
+def most_important_in_optuna(configs, losses):
+    """Each parameter is a number from 0 to 1."""
+    import optuna
+
+    study = optuna.create_study()
+    for config, loss in zip(configs, losses, strict=True):
+        ranges = dict.fromkeys(config, optuna.distributions.FloatDistribution(0, 1))
+        study.add_trial(optuna.trial.create_trial(params=config, distributions=ranges, value=loss))
+    return next(iter(optuna.importance.get_param_importances(study)))
+
+
 def falls(trial):
     for step in range(3):
         trial.report(trial.number, step=step)

@@ -17,6 +17,7 @@ import io.mobula.tune.Result;
 import io.mobula.tune.Results;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Scheduler;
+import io.mobula.tune.Search;
 import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Trainable;
 import io.mobula.tune.TrialStatus;
@@ -94,6 +95,37 @@ class ObjectivesTest {
 
         assertEquals(List.of(results.all().get(1)), results.failures());
         assertTrue(results.all().get(1).cause().contains("Optuna cannot choose n"), results::table);
+    }
+
+    /** The shares differ, because Optuna's measure is another one, and always adds up to 1. */
+    @ParameterizedTest
+    @ValueSource(strings = {"slope", "valley", "cliff"})
+    void theMostImportantParameterIsOptunas(String shape) throws Exception {
+        var unit = Domain.uniform(0, 1);
+        var results = Tuner.over(SearchSpace.named(Map.of("a", unit, "b", unit, "c", unit)))
+                .minimize("loss")
+                .search(Search.random())
+                .seed(3)
+                .trials(40)
+                .display(Display.NONE)
+                .fit(mobula, shape, (config, trial) -> trial.complete(Map.of("loss", loss(shape, config))));
+        var configs = results.all().stream().map(Result::config).toList();
+        var losses = configs.stream().map(config -> loss(shape, config)).toList();
+
+        assertEquals(
+                CODE.function("objectives:most_important_in_optuna").call(String.class, configs, losses),
+                results.importance().firstEntry().getKey());
+    }
+
+    private static double loss(String shape, Map<String, Object> config) {
+        double a = (double) config.get("a");
+        double b = (double) config.get("b");
+        double c = (double) config.get("c");
+        return switch (shape) {
+            case "slope" -> 3 * a + b;
+            case "valley" -> Math.pow(b - 0.6, 2) + 0.02 * c;
+            default -> Math.exp(12 * c) + a;
+        };
     }
 
     private static Tuner<Map<String, Object>, Map<String, Object>> grid(int size) {
