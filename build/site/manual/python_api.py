@@ -31,7 +31,7 @@ def page() -> GeneratedPage:
     names = sorted(exports(), key=lambda name: (_kind(name) != "function", _kind(name), name))
     text = (
         "# Python API\n\n"
-        "These are the names that the package `mobula` exports. [Mobula from Python](python-client.md) and"
+        "These are the names that the package `mobula` exports. [The Python client](python-client.md) and"
         " [Tasks, actors and objects](tasks.md) explain them."
     )
     directives = [".. currentmodule:: mobula\n"]
