@@ -39,3 +39,9 @@ void test('ticks have the digits that tell them apart', () => {
   assert.deepEqual(texts(0.99901, 0.99905), ['0.99901', '0.99902', '0.99903', '0.99904', '0.99905']);
   assert.deepEqual(texts(512, 1024), ['512', '1,024']);
 });
+
+void test('a parameter without a declared scale is logarithmic if most of its values would crowd at one end', () => {
+  const isLog = (values: number[]) => scaled({ column: 'config.rate', name: 'rate', log: false, values }).log;
+  assert.equal(isLog([0.00002, 0.0004, 0.003, 0.05, 0.9]), true);
+  assert.equal(isLog([0.0002, 0.2, 0.4, 0.7, 0.9]), false);
+});

@@ -25,7 +25,7 @@ export function ChartCard({ title, x, curves, stepped }: ChartCardProps) {
 export function BestValueCard({ sweeps }: { sweeps: Schemas['Sweep'][] }) {
   return (
     <ChartCard
-      title="Best value after each trial"
+      title={`Best ${sweeps.some(({ options }) => options.repeats) ? 'mean' : 'value'} after each trial`}
       x="trial"
       curves={sweeps.map((sweep) => [sweep.id, sweep.bestSoFar])}
       stepped

@@ -8,7 +8,7 @@ import './sweeps.css';
 const RELIABLE_TRIALS = 100;
 
 export function ImportanceCard({
-  sweep: { id, counts },
+  sweep: { id, counts, options },
   everyMillis,
 }: {
   sweep: Schemas['Sweep'];
@@ -18,7 +18,7 @@ export function ImportanceCard({
   return (
     <Section
       title="Importance"
-      hint={importance.data && `from ${plural(importance.data.trials, 'trial')}`}
+      hint={importance.data && `from ${plural(importance.data.trials, options.repeats ? 'configuration' : 'trial')}`}
       of={importance}
     >
       {({ trials, leastTrials, parameters }) =>
@@ -40,11 +40,10 @@ export function ImportanceCard({
               ))}
             </div>
             <p className="muted">
-              How much of the trials' ranking each parameter explains by itself. The rest is due to combinations and to
-              chance.
+              How much of the trials' ranking each parameter explains by itself. The shares need not add up to 100%.
               {trials < RELIABLE_TRIALS && ' With so few trials, the estimates are rough.'}
               {counts.STOPPED &&
-                ' Stopped trials count with their last value, so what speeds up early learning ranks high.'}
+                ' A stopped trial that has a value counts with it, so what speeds up early learning ranks high.'}
             </p>
           </>
         )

@@ -61,6 +61,7 @@ function SweepParts({ sweep }: { sweep: Schemas['Sweep'] }) {
     text: text || undefined,
   };
   const { id, best, firstFailure } = sweep;
+  const { repeats } = sweep.options;
   const slowly = sweep.endedTrials > 500 ? 8000 : 3000;
   const coordinates = useGet('/api/v1/sweeps/{id}/coordinates', { path: { id } }, { everyMillis: slowly });
   return (
@@ -72,8 +73,8 @@ function SweepParts({ sweep }: { sweep: Schemas['Sweep'] }) {
       )}
       <Stats>
         <Stat
-          label={`${sweep.direction === 'maximize' ? 'Highest' : 'Lowest'} ${sweep.objective}`}
-          value={formatNumber(best?.value)}
+          label={`${sweep.direction === 'maximize' ? 'Highest' : 'Lowest'} ${repeats ? 'mean ' : ''}${sweep.objective}`}
+          value={formatNumber(repeats ? sweep.bestSoFar.values.at(-1) : best?.value)}
           unit={best?.id}
         >
           <span className="muted best-config">

@@ -22,6 +22,15 @@ export function needsLogScale(values: readonly (number | null)[]): boolean {
   return min > 0 && max / min > 1000;
 }
 
+/** A trial that asks for its parameters declares no scale, so a parameter's values must show it. */
+function isSpreadByFactors({ column, values }: AxisData): boolean {
+  if (column === 'value') return needsLogScale(values);
+  const [min, max] = extent(values);
+  const numbers = values.filter((value) => value !== null);
+  const inFirstTenth = numbers.filter((value) => value < min + (max - min) / 10);
+  return max / min > 100 && inFirstTenth.length > numbers.length / 2;
+}
+
 function extent(values: readonly (number | null)[]): [number, number] {
   let [min, max] = [Infinity, -Infinity];
   for (const value of values) if (value !== null) [min, max] = [Math.min(min, value), Math.max(max, value)];
@@ -32,7 +41,7 @@ const MOST_TICKS = 8;
 
 export function scaled(data: AxisData): Axis {
   const [min, max] = data.categories ? [0, data.categories.length - 1] : extent(data.values);
-  const log = !data.categories && min > 0 && (data.log || (data.column === 'value' && needsLogScale(data.values)));
+  const log = !data.categories && min > 0 && (data.log || isSpreadByFactors(data));
   const stretch = log ? Math.log : (value: number) => value;
   const [low, span] = [stretch(min), stretch(max) - stretch(min)];
   const valueAt = (position: number) => (log ? Math.exp(low + position * span) : low + position * span);

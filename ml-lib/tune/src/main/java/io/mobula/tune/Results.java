@@ -75,14 +75,15 @@ public final class Results<C, M> {
     }
 
     /**
-     * Estimates for each parameter the share of the differences between trials that it explains by itself, from 0 to 1. The highest comes first. Empty with fewer than 10 ended trials.
+     * Estimates for each parameter the share of the differences between trials that it explains by itself, from 0 to 1. The highest comes first. Empty with fewer than 10 ended trials. The {@linkplain Tuner#repeats repeats} of a configuration count as one trial, with their mean.
      *
      * <p>The estimate describes the trials that were run. An adaptive search soon keeps the most important parameters near their best values, which lowers their shares. It also moves parameters together, so the shares can add up to more than 1.
      */
     public SequencedMap<String, Double> importance() {
         SequencedMap<String, Double> shares = new LinkedHashMap<>();
         List<TrialRow> rows = PlainResults.rows(all);
-        Importance.of(Importance.usable(rows)).forEach(found -> shares.put(found.parameter(), found.share()));
+        Importance.of(Importance.usable(rows, scoring.repeats()))
+                .forEach(found -> shares.put(found.parameter(), found.share()));
         return Collections.unmodifiableSequencedMap(shares);
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.sweeps;
 
+import io.mobula.tune.progress.ColumnOrder;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.progress.TrialRow;
 import java.util.ArrayList;
@@ -59,9 +60,9 @@ record Coordinates(List<String> trials, int total, List<Axis> axes) {
             return Optional.of(new Axis(column, name, log, Optional.empty(), values));
         List<String> categories = values.stream()
                 .filter(Objects::nonNull)
+                .sorted(ColumnOrder.ASCENDING)
                 .map(Object::toString)
                 .distinct()
-                .sorted()
                 .toList();
         if (categories.size() > MOST_CATEGORIES) return Optional.empty();
         List<@Nullable Integer> indexes = values.stream()

@@ -9,6 +9,7 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.tune.progress.ColumnOrder;
+import io.mobula.tune.progress.Configuration;
 import io.mobula.tune.progress.Csv;
 import io.mobula.tune.progress.Importance;
 import io.mobula.tune.progress.SweepProgress;
@@ -89,8 +90,10 @@ public final class SweepOperations implements Operations {
     }
 
     private Reply importance(ApiRequest request) {
-        List<TrialRow> usable =
-                Importance.usable(read(request, view -> view.progress().trials()));
+        List<Configuration> usable = read(
+                request,
+                view -> Importance.usable(
+                        view.progress().trials(), view.progress().repeats()));
         return Reply.json(new Importances(usable.size(), Importance.LEAST_TRIALS, Importance.of(usable)));
     }
 

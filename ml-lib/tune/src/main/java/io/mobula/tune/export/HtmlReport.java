@@ -4,10 +4,10 @@ import static io.mobula.tune.export.Html.text;
 
 import io.mobula.run.progress.Series;
 import io.mobula.tune.export.Chart.Point;
+import io.mobula.tune.progress.Configuration;
 import io.mobula.tune.progress.Importance;
 import io.mobula.tune.progress.TrialRow;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -111,18 +111,15 @@ public final class HtmlReport {
 
     private void history() {
         List<TrialRow> shown = selection(MOST_DOTS);
+        Series best = Configuration.bestSoFar(
+                Configuration.of(counting, sweep.repeats()),
+                sweep.maximize(),
+                sweep.ranked().size());
         List<Point> steps = new ArrayList<>();
-        double sign = sweep.maximize() ? 1 : -1;
-        double best = Double.NaN;
-        for (TrialRow trial : counting.stream()
-                .sorted(Comparator.comparingInt(TrialRow::number))
-                .toList()) {
-            if (sign * value(trial) <= sign * best) continue;
-            if (!steps.isEmpty()) steps.add(new Point(trial.number() + 1, best));
-            best = value(trial);
-            steps.add(new Point(trial.number() + 1, best));
+        for (Point step : points(best)) {
+            if (!steps.isEmpty()) steps.add(new Point(step.x(), steps.getLast().y()));
+            steps.add(step);
         }
-        steps.add(new Point(sweep.ranked().size(), best));
         var chart = new Chart(Axis.upTo(sweep.ranked().size()), valueAxis(counting));
         chart.line(steps, "trial", "best so far");
         for (TrialRow trial : shown) chart.dot(new Point(trial.number() + 1, value(trial)), style(trial), hint(trial));
@@ -170,7 +167,7 @@ public final class HtmlReport {
     }
 
     private void importance() {
-        List<Importance> shares = Importance.of(Importance.usable(sweep.ranked()));
+        List<Importance> shares = Importance.of(Importance.usable(sweep.ranked(), sweep.repeats()));
         if (shares.isEmpty()) return;
         heading(
                 "Importance",

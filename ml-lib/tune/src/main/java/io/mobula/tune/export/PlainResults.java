@@ -33,6 +33,7 @@ public final class PlainResults {
                 sweep,
                 name,
                 objective.maximizes(),
+                ranking.repeats(),
                 ranking.ranked(all).stream().map(trial -> byId.get(trial.id())).toList(),
                 front.stream().map(trial -> byId.get(trial.id())).toList(),
                 row -> {

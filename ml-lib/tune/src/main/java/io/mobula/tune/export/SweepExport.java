@@ -12,6 +12,7 @@ import java.util.function.Function;
  * The results of a sweep as numbers and text.
  *
  * @param objective the name of the first objective
+ * @param repeats the number of trials of each configuration
  * @param ranked all trials, the best first
  * @param paretoFront empty with a single objective
  * @param curves computes the curves of a trial by the name of their metric, the objective first
@@ -20,6 +21,7 @@ public record SweepExport(
         String name,
         String objective,
         boolean maximize,
+        int repeats,
         List<TrialRow> ranked,
         List<TrialRow> paretoFront,
         Function<TrialRow, Map<String, Series>> curves) {

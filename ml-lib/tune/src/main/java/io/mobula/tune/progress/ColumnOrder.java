@@ -4,7 +4,7 @@ import java.util.Comparator;
 
 /** The order of the values in a column of trials: numbers by size, and then texts. */
 public final class ColumnOrder {
-    static final Comparator<Object> ASCENDING = (a, b) -> {
+    public static final Comparator<Object> ASCENDING = (a, b) -> {
         if (a instanceof Number x && b instanceof Number y) return Double.compare(x.doubleValue(), y.doubleValue());
         if (a instanceof Number || b instanceof Number) return a instanceof Number ? -1 : 1;
         return a.toString().compareTo(b.toString());

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.DoubleStream;
@@ -27,23 +28,28 @@ public record Importance(String parameter, double share) {
     /** With fewer trials the estimate is mostly noise. */
     public static final int LEAST_TRIALS = 10;
 
-    /** The trials that an estimate can use: they have ended with a value, and were not cut short by a cancel. */
-    public static List<TrialRow> usable(List<TrialRow> trials) {
-        return trials.stream()
-                .filter(row -> row.counts()
-                        && row.stage() == TrialRow.Stage.ENDED
-                        && !row.status().equals("CANCELLED"))
-                .toList();
+    /**
+     * The configurations that an estimate can use. Their trials have ended with a value, and were not cut short by a
+     * cancel. Repeats count once, or any parameter would explain the differences between them and all others.
+     */
+    public static List<Configuration> usable(List<TrialRow> trials, int repeats) {
+        return Configuration.of(
+                trials.stream()
+                        .filter(row -> row.stage() == TrialRow.Stage.ENDED
+                                && !row.status().equals("CANCELLED"))
+                        .toList(),
+                repeats);
     }
 
     /**
-     * Estimates the shares from {@link #usable} trials, and returns the highest first. A parameter is left out if it
-     * has only one value, or another text in every trial. The list is empty if all trials are equally good.
+     * Estimates the shares from {@link #usable} configurations, and returns the highest first. A parameter is left out
+     * if it has only one value, or another text in every trial. The list is empty if all trials are equally good.
      */
-    public static List<Importance> of(List<TrialRow> trials) {
-        if (trials.size() < LEAST_TRIALS) return List.of();
-        double[] ranks =
-                ranks(trials.stream().map(row -> row.value().orElseThrow()).toArray());
+    public static List<Importance> of(List<Configuration> usable) {
+        if (usable.size() < LEAST_TRIALS) return List.of();
+        double[] ranks = ranks(usable.stream().map(Configuration::mean).toArray());
+        List<TrialRow> trials =
+                usable.stream().map(one -> one.trials().getFirst()).toList();
         Set<String> parameters = new LinkedHashSet<>();
         trials.forEach(row -> parameters.addAll(row.config().keySet()));
         List<Importance> all = new ArrayList<>();
@@ -74,22 +80,29 @@ public record Importance(String parameter, double share) {
                 .toList();
     }
 
+    /** Only the trials that have the parameter tell its effect. Whether they have it is the effect of another one. */
     private static OptionalDouble explainedShare(@Nullable Object[] values, double[] ranks) {
-        Fit without = Fit.ofMean(ranks);
-        Fit with = predict(values, ranks);
-        if (with.freedom() == without.freedom() || with.freedom() == 0 || without.squaredErrors() == 0)
+        double[] own = IntStream.range(0, values.length)
+                .filter(i -> values[i] != null)
+                .mapToDouble(i -> ranks[i])
+                .toArray();
+        Fit all = Fit.ofMean(ranks);
+        Fit without = Fit.ofMean(own);
+        Fit with = predict(Arrays.stream(values).filter(Objects::nonNull).toArray(), own);
+        if (with.freedom() == without.freedom() || with.freedom() == 0 || all.squaredErrors() == 0)
             return OptionalDouble.empty();
-        return OptionalDouble.of(Math.max(0, 1 - with.variance() / without.variance()));
+        double explained = without.squaredErrors() - with.variance() * without.freedom();
+        return OptionalDouble.of(Math.max(0, explained / all.squaredErrors()));
     }
 
-    /** A missing value is a choice, and so are numbers if only a few of them differ. */
-    private static Fit predict(@Nullable Object[] values, double[] ranks) {
+    /** Numbers are choices too if only a few of them differ. */
+    private static Fit predict(Object[] values, double[] ranks) {
         Object[] numbers =
                 Arrays.stream(values).filter(Number.class::isInstance).toArray();
         int pieces = (int) Math.round(Math.sqrt(numbers.length));
         boolean hasLine = Arrays.stream(numbers).distinct().count() > pieces + 1;
         DoubleStream.Builder onLine = DoubleStream.builder();
-        var byChoice = new LinkedHashMap<@Nullable Object, DoubleStream.Builder>();
+        var byChoice = new LinkedHashMap<Object, DoubleStream.Builder>();
         for (int i = 0; i < values.length; i++)
             if (hasLine && values[i] instanceof Number) onLine.add(ranks[i]);
             else

@@ -166,7 +166,14 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
 
     /** The trial that {@code Results.best} would return now. */
     public Optional<TrialRow> best() {
-        return rows.values().stream().filter(TrialRow::counts).min(bestFirst());
+        return Configuration.of(rows.values(), repeats()).stream()
+                .min(Configuration.bestFirst(setup.maximize()))
+                .flatMap(best -> best.trials().stream().min(bestFirst()));
+    }
+
+    /** The number of trials of each configuration. */
+    public int repeats() {
+        return Integer.parseInt(setup.options().getOrDefault("repeats", "1").toString());
     }
 
     /** Sorts better trials first, and those that do not count last. */
@@ -177,18 +184,10 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
                 .thenComparingInt(TrialRow::number);
     }
 
-    /** The best value of the first n trials, at each n where it improves, and at the last one. */
+    /** See {@link Configuration#bestSoFar}. */
     public Series bestSoFar() {
-        var steps = new Series();
-        Comparator<TrialRow> order = bestFirst();
-        TrialRow best = null;
-        for (TrialRow row : rows.values()) {
-            boolean improves = row.counts() && (best == null || order.compare(row, best) < 0);
-            if (improves) best = row;
-            if (best != null && (improves || row.number() == rows.lastKey()))
-                steps.add(row.number() + 1L, best.value().orElseThrow());
-        }
-        return steps;
+        long lastTrial = rows.isEmpty() ? 0 : rows.lastKey() + 1L;
+        return Configuration.bestSoFar(Configuration.of(rows.values(), repeats()), setup.maximize(), lastTrial);
     }
 
     /** If trials had failed before the sweep was resumed, this is the one with the lowest number. */

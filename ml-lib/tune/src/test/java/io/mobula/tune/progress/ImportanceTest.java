@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class ImportanceTest {
     private final SplittableRandom random = new SplittableRandom(7);
     private final List<TrialRow> trials = new ArrayList<>();
+    private int repeats = 1;
 
     private void add(Map<String, Object> config, double value) {
         trials.add(new TrialRow(
@@ -33,7 +34,8 @@ class ImportanceTest {
     }
 
     private Map<String, Double> shares() {
-        return Importance.of(trials).stream().collect(Collectors.toMap(Importance::parameter, Importance::share));
+        return Importance.of(Importance.usable(trials, repeats)).stream()
+                .collect(Collectors.toMap(Importance::parameter, Importance::share));
     }
 
     /** If a normal term has the share s of the variance of a normal sum, it has this share of the ranks' variance. */
@@ -54,7 +56,9 @@ class ImportanceTest {
         assertEquals(ofRanks(4.0 / 14), shares.get("b"), 0.02);
         assertEquals(ofRanks(1.0 / 14), shares.get("c"), 0.02);
         assertEquals(0, shares.get("unused"), 0.01);
-        assertEquals("a", Importance.of(trials).getFirst().parameter());
+        assertEquals(
+                "a",
+                Importance.of(Importance.usable(trials, repeats)).getFirst().parameter());
     }
 
     @Test
@@ -78,12 +82,34 @@ class ImportanceTest {
     }
 
     @Test
-    void aNumberThatIsOftenEqualOrMissingCanExplainEverything() {
-        for (int i = 0; i < 100; i++) {
-            add(Map.of("x", Math.max(i, 70)), Math.max(i, 70));
-            add(Map.of(), -1);
-        }
+    void aNumberThatIsOftenEqualCanExplainEverything() {
+        for (int i = 0; i < 100; i++) add(Map.of("x", Math.max(i, 70)), Math.max(i, 70));
         assertEquals(1, shares().get("x"), 1e-6);
+    }
+
+    @Test
+    void aParameterOfOnlyOneChoiceDoesNotGetTheEffectOfThatChoice() {
+        for (int i = 0; i < 200; i++) {
+            double decay = random.nextDouble();
+            add(Map.of("optimizer", "sgd", "momentum", random.nextDouble(), "decay", decay), 2 + decay);
+            add(Map.of("optimizer", "adam"), random.nextDouble());
+        }
+        assertEquals(0.75, shares().get("optimizer"), 0.01);
+        assertEquals(0.125, shares().get("decay"), 0.01);
+        assertEquals(0, shares().get("momentum"), 0.01);
+    }
+
+    @Test
+    void repeatsAddNoEvidence() {
+        var means = new ArrayList<double[]>();
+        for (int i = 0; i < 20; i++) means.add(new double[] {random.nextDouble(), random.nextDouble()});
+        for (double[] one : means) add(Map.of("x", one[0], "unused", one[1]), one[0]);
+        Map<String, Double> once = shares();
+        trials.clear();
+        repeats = 3;
+        for (double[] one : means)
+            for (int fold = -1; fold <= 1; fold++) add(Map.of("x", one[0], "unused", one[1]), one[0] + fold);
+        assertEquals(once, shares());
     }
 
     @Test

@@ -29,6 +29,17 @@ class SweepProgressTest {
         progress.add(new Setup("s", "loss", false, 8, List.of(), Map.of(), ""));
     }
 
+    @Test
+    void repeatsAreComparedByTheirMean() {
+        progress.add(new Setup("s", "loss", false, 6, List.of(), Map.of("repeats", "2"), ""));
+        double[] losses = {5, 3, 0, 10, 2, 1};
+        for (int trial = 0; trial < losses.length; trial++) add(trial, Stage.ENDED, losses[trial]);
+        assertEquals("t5", progress.best().orElseThrow().id());
+        Series history = progress.bestSoFar();
+        assertArrayEquals(new long[] {2, 6}, history.steps());
+        assertArrayEquals(new double[] {4, 1.5}, history.values());
+    }
+
     private static TrialRow row(int number, Stage stage, OptionalDouble value) {
         boolean hasFailed = stage == Stage.FAILED;
         return new TrialRow(
