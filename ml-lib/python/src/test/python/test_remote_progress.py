@@ -2,6 +2,8 @@
 
 import contextlib
 import fcntl
+import io
+import logging
 import os
 import re
 import subprocess
@@ -14,6 +16,7 @@ from remote_tools import CLUSTER
 
 import mobula
 from mobula._launcher import launcher
+from mobula._remote import progress
 
 pytestmark = pytest.mark.usefixtures("time_limit")
 DRAWN = re.compile(r"\x1b7\x1b\[\?7l(.*?)\x1b\[K\x1b\[\?7h\x1b8")
@@ -82,6 +85,19 @@ def test_a_terminal_shows_a_map_and_a_wait_and_keeps_only_the_output(command, tm
     assert re.search(r"^\[[#-]{20}] [012] of 3 items.*: map of work$", lines, re.MULTILINE)
     assert re.search(r"^\[[#-]{20}] [012] of 3 tasks", lines, re.MULTILINE)
     assert DRAWN.sub("", shown).count("\x1b[K[0, 1, 2]\r\n") == 2
+
+
+def test_a_log_line_erases_the_progress_first(monkeypatch):
+    screen = io.StringIO()
+    monkeypatch.setattr(sys, "stderr", screen)
+    handler = logging.StreamHandler()
+    monkeypatch.setattr(logging.getLogger(), "handlers", [handler])
+    monkeypatch.setattr(progress, "QUIET_SECONDS", 0)
+    with contextlib.closing(progress.Progress("work", "items", 3)) as line:
+        line.show(1)
+        logging.warning("saved")
+    assert DRAWN.sub("<line>", screen.getvalue()) == "<line>\x1b[Ksaved\n"
+    assert handler.stream is screen
 
 
 def test_a_pipe_gets_nothing(command):

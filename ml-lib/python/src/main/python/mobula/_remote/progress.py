@@ -1,6 +1,7 @@
 """Shows how far a long map or wait is: as a line at a terminal, and as a bar in a notebook. A pipe gets nothing."""
 
 import contextlib
+import logging
 import math
 import os
 import sys
@@ -105,6 +106,15 @@ class _Terminal:
         for name, erasing in self._streams.items():
             if erasing.stream is not None:
                 setattr(sys, name, erasing)
+        # A handler has kept the stream from its creation.
+        self._handlers = [
+            (handler, erasing)
+            for handler in logging.getLogger().handlers
+            for erasing in self._streams.values()
+            if isinstance(handler, logging.StreamHandler) and vars(handler).get("stream", self) is erasing.stream
+        ]
+        for handler, erasing in self._handlers:
+            handler.stream = erasing
 
     def draw(self, part: _jupyter.Progress) -> None:
         self._is_drawn = True
@@ -125,6 +135,9 @@ class _Terminal:
         for name, erasing in self._streams.items():
             if getattr(sys, name) is erasing:
                 setattr(sys, name, erasing.stream)
+        for handler, erasing in self._handlers:
+            if handler.stream is erasing:
+                handler.stream = erasing.stream
 
 
 class _Erasing:
