@@ -95,7 +95,7 @@ public final class Runner {
     private volatile boolean oneShouldSleep;
 
     /**
-     * Whether {@link #runsQueuedBodies} was ever called. Such threads run most bodies, so the monitor acts only when no body
+     * Whether {@link #setRunsQueuedBodies} was ever called. Such threads run most bodies, so the monitor acts only when no body
      * starts.
      */
     private volatile boolean hasHelpingThreads;
@@ -116,8 +116,8 @@ public final class Runner {
     }
 
     /**
-     * Declares whether the calling thread empties the queue with {@link #runNextIfShort} before it blocks. If so, bodies that
-     * it queues wake no worker.
+     * Declares whether the calling thread empties the queue with {@link #runNextIfShort} before it blocks. If so, short
+     * bodies that it queues wake no worker.
      */
     public void setRunsQueuedBodies(boolean value) {
         if (!hasHelpingThreads) hasHelpingThreads = true;
