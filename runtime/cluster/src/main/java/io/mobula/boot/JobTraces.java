@@ -11,6 +11,7 @@ import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Asks all nodes and executors about one job. */
@@ -39,7 +40,10 @@ final class JobTraces {
             work.add(new NodeWork(node.name(), cpus, own.value().answer.history(), latest)
                     .shifted(-skewMicros / MICROS_PER_MILLI));
         }
-        return new JobTrace(work, answers.silent().stream().distinct().toList());
+        // Executors have their node's name. They come and go with jobs, and only the nodes have the counts.
+        var silent = new LinkedHashSet<>(answers.silent());
+        work.forEach(node -> silent.remove(node.node()));
+        return new JobTrace(work, List.copyOf(silent));
     }
 
     private static Heard hear(WatchClient client, WatchAsk.Job ask) {

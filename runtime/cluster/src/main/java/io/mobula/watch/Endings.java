@@ -2,6 +2,7 @@ package io.mobula.watch;
 
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
+import io.mobula.report.JobReport.Cause;
 import io.mobula.report.Span.Ending;
 import io.mobula.report.TaskRow.State;
 
@@ -25,16 +26,28 @@ final class Endings {
     }
 
     static String error(Failure failure) {
-        return failure instanceof Failure.Application thrown
-                        && !thrown.summary().isEmpty()
-                ? thrown.summary()
-                : failure.type();
+        return switch (failure) {
+            case Failure.Application thrown when !thrown.summary().isEmpty() -> thrown.summary();
+            case Failure.MayHaveRun _ -> cause(failure);
+            default -> failure.type();
+        };
+    }
+
+    /** A task that never ran has the failure of its dependency, if that failure needs a run. */
+    static String causeBeforeStart(Failure failure) {
+        return switch (failure) {
+            case Failure.Application _,
+                    Failure.RetriesExhausted _,
+                    Failure.Poisonous _,
+                    Failure.MayHaveRun _,
+                    Failure.OutOfMemory _ -> Cause.NOT_RUN;
+            default -> cause(failure);
+        };
     }
 
     /** The cause of a failure that is no exception of the task's own body. */
     static String cause(Failure failure) {
         return switch (failure) {
-            case Failure.Application _ -> "Did not run, because a task that it needs has failed";
             case Failure.DeadlinePassed _ -> "Passed its deadline";
             case Failure.RetriesExhausted lost -> "Lost its process in each attempt: " + lost.why();
             case Failure.Poisonous lost -> "Ran in two processes that crashed: " + lost.why();

@@ -52,7 +52,7 @@ final class JobTally {
         final LongAdder ran = new LongAdder();
         final LongAdder busyNanos = new LongAdder();
         final LongAdder moveNanos = new LongAdder();
-        volatile @Nullable ValueSample captured;
+        volatile @Nullable ValueChecksums captured;
 
         /** Reads the total last, so that it includes each ended task. */
         JobReport.Submitted submitted() {
@@ -130,15 +130,16 @@ final class JobTally {
         }
         boolean isWanted = failure instanceof Failure.Cancelled || failure instanceof Failure.JobEnded;
         (isWanted || Endings.of(outcome) == Ending.CANCELLED ? counts.cancelled : counts.failed).increment();
-        if (!isWanted && !(wasPushed && failure instanceof Failure.Application)) failed(name, Endings.cause(failure));
+        if (!isWanted && !(wasPushed && failure instanceof Failure.Application))
+            failed(name, wasPushed ? Endings.cause(failure) : Endings.causeBeforeStart(failure));
     }
 
     void captured(String name, MemorySegment bytes) {
         Counts counts = counts(name);
-        ValueSample before = counts.captured;
-        var sample = new ValueSample(bytes);
-        counts.captured = sample;
-        if (before == null || !sample.isLike(before)) return;
+        ValueChecksums before = counts.captured;
+        var checksums = new ValueChecksums(bytes);
+        counts.captured = checksums;
+        if (before == null || !checksums.isLike(before)) return;
         counts.repeats.increment();
         counts.repeatedBytes.add(bytes.byteSize());
     }
@@ -176,10 +177,10 @@ final class JobTally {
     }
 
     synchronized void failed(String name, String text) {
-        var cause = new Cause(cut(text), cut(name), 1);
+        var cause = new Cause(cut(text), cut(name), 1, false);
         String key = cause.key();
-        if (errors.size() < JobReport.MAX_ROWS || errors.containsKey(key)) errors.merge(key, cause, Cause::plus);
-        else errors.merge(JobReport.OTHERS, new Cause(JobReport.OTHERS, cause.task(), 1), Cause::plus);
+        if (errors.size() < JobReport.MAX_GROUPS || errors.containsKey(key)) errors.merge(key, cause, Cause::plus);
+        else errors.merge(JobReport.OTHERS, Cause.others(1), Cause::plus);
     }
 
     /** Must be read before the running tasks, so that no task counts both as running and as ended. */
@@ -218,7 +219,7 @@ final class JobTally {
                 header.process,
                 header.number,
                 List.copyOf(groups.values()),
-                List.copyOf(errors.values()),
+                errors.isEmpty() ? List.of() : Cause.mainRows(errors.values()),
                 List.copyOf(slow.subList(0, Math.min(slow.size(), JobReport.MAX_ROWS))),
                 open,
                 new LoadSlice(header.fromMillis, header.toMillis, load),

@@ -2,6 +2,9 @@ package io.mobula.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.core.id.ProcessId;
+import io.mobula.core.message.Failure;
+import io.mobula.core.message.Outcome;
 import io.mobula.report.JobReport;
 import io.mobula.report.JobReport.Cause;
 import io.mobula.report.Load;
@@ -62,14 +65,37 @@ class JobTallyTest {
     }
 
     @Test
-    void errorsThatDifferInNumbersAndQuotedValuesHaveOneCause() {
-        tally.failed("read", "KeyError: 'paris' in row 12");
-        tally.failed("read", "KeyError: 'rome' in row 3");
+    void errorsOfOneTaskThatDifferInDetailsHaveOneCause() {
+        tally.failed("read", "KeyError: 'paris' in row 12 of data/france.csv");
+        tally.failed("read", "KeyError: 'rome' in row 3 of data/italy.csv");
         tally.failed("read", "ValueError: 'rome' in row 3");
+        tally.failed("fit", "ValueError: 'rate' in row 3");
         assertEquals(
                 List.of(
-                        new Cause("KeyError: 'paris' in row 12", "read", 2),
-                        new Cause("ValueError: 'rome' in row 3", "read", 1)),
+                        new Cause("KeyError: 'paris' in row 12 of data/france.csv", "read", 2, true),
+                        new Cause("ValueError: 'rome' in row 3", "read", 1, false),
+                        new Cause("ValueError: 'rate' in row 3", "fit", 1, false)),
+                report().errors());
+    }
+
+    @Test
+    void rareErrorsDoNotHideALaterFrequentOne() {
+        for (int i = 0; i < 30; i++) tally.failed("read", "no header in " + "x".repeat(i));
+        for (int i = 0; i < 100; i++) tally.failed("save", "The disk is full");
+        List<Cause> errors = report().errors();
+        assertEquals(new Cause("The disk is full", "save", 100, false), errors.getFirst());
+        assertEquals(Cause.others(21), errors.getLast());
+    }
+
+    @Test
+    void aCrashCountsOnceAndBeforeTheTasksThatNeededIt() {
+        var crash = new Outcome.Failed(new Failure.MayHaveRun(ProcessId.driver(1), "exit code 3"));
+        for (int i = 0; i < 5; i++) tally.ended("sum", crash, false);
+        tally.ended("read", crash, true);
+        assertEquals(
+                List.of(
+                        new Cause("Lost its process: exit code 3", "read", 1, false),
+                        new Cause(Cause.NOT_RUN, "sum", 5, false)),
                 report().errors());
     }
 
@@ -89,5 +115,15 @@ class JobTallyTest {
         capture(3, 2);
         capture(11, 2);
         assertEquals(2, report().groups().getFirst().submitted().repeats());
+    }
+
+    @Test
+    void valuesThatAreMostlyZerosAreAlikeOnlyIfTheirOtherPartsAre() {
+        for (int mask : List.of(1, 2, 3, 3)) {
+            byte[] value = new byte[9_000_000];
+            for (int row = 0; row < 60; row++) value[100_000 * mask + 3_000 * row + 300] = 1;
+            tally.captured("area", MemorySegment.ofArray(value));
+        }
+        assertEquals(1, report().groups().getFirst().submitted().repeats());
     }
 }

@@ -1,5 +1,8 @@
 package io.mobula.report;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -25,7 +28,7 @@ public record JobReport(
         List<OpenMap> maps,
         LoadSlice latest,
         boolean isLast) {
-    /** The number of names that are counted apart. */
+    /** The number of names, and of errors, that are counted apart. */
     public static final int MAX_GROUPS = 100;
 
     /** The limit for errors, for the slowest tasks and for maps. */
@@ -82,17 +85,51 @@ public record JobReport(
         }
     }
 
-    /** Errors with one cause. The text and the task's name are those of the first. */
-    public record Cause(String text, String task, long count) {
-        private static final Pattern DETAILS = Pattern.compile("'[^']*'|\"[^\"]*\"|\\b\\p{XDigit}{8,}\\b|\\d+");
+    /**
+     * Errors with one cause.
+     *
+     * @param text that of the first error
+     * @param task the name of the first error's task
+     * @param isVaried whether the other errors differ in their details, or in those of their task's name
+     */
+    public record Cause(String text, String task, long count, boolean isVaried) {
+        /** The text for a task whose dependency has failed. */
+        public static final String NOT_RUN = "Did not run, because a task that it needs has failed";
 
-        /** Equal for errors that differ only in numbers, ids and quoted values. */
+        private static final Pattern DETAILS =
+                Pattern.compile("'[^']*'|\"[^\"]*\"|(?<!\\S)\\S*/\\S*|\\b\\p{XDigit}{8,}\\b|\\d+");
+
+        /** Consequences are no causes, so they follow even rare errors. */
+        private static final Comparator<Cause> MAIN_FIRST = Comparator.<Cause, Boolean>comparing(
+                        cause -> cause.text.equals(OTHERS))
+                .thenComparing(cause -> cause.text.equals(NOT_RUN))
+                .thenComparingLong(cause -> -cause.count);
+
+        /** Equal for errors whose texts and tasks differ only in details: numbers, ids, paths and quoted values. */
         public String key() {
-            return DETAILS.matcher(text).replaceAll("#");
+            return DETAILS.matcher(task).replaceAll("#") + "\n"
+                    + DETAILS.matcher(text).replaceAll("#");
         }
 
         public Cause plus(Cause other) {
-            return new Cause(text, task, count + other.count);
+            boolean differs = !text.equals(other.text) || !task.equals(other.task);
+            return new Cause(text, task, count + other.count, isVaried || other.isVaried || differs);
+        }
+
+        /** Stands for errors that have no row of their own. */
+        public static Cause others(long count) {
+            return new Cause(OTHERS, OTHERS, count, false);
+        }
+
+        /** The main causes, the most frequent first, and then one row for all others. */
+        public static List<Cause> mainRows(Collection<Cause> all) {
+            var rows = new ArrayList<Cause>();
+            long others = 0;
+            for (Cause cause : all.stream().sorted(MAIN_FIRST).toList())
+                if (rows.size() < MAX_ROWS && !cause.text.equals(OTHERS)) rows.add(cause);
+                else others += cause.count;
+            if (others > 0) rows.add(others(others));
+            return rows;
         }
     }
 

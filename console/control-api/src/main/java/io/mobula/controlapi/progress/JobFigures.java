@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * The sums of all reports on a job.
  *
  * @param groups the largest first
- * @param errors the most frequent first
  * @param fromMillis the beginning of the job's first work
  * @param toMillis the end of its last work, or the time up to which all its processes have reported
  */
@@ -73,7 +72,7 @@ public record JobFigures(
                 sorted(
                         groups.values(),
                         Comparator.comparingLong(group -> -group.submitted().total())),
-                sorted(errors.values(), Comparator.comparingLong(cause -> -cause.count())),
+                Cause.mainRows(errors.values()),
                 sorted(slowest, Comparator.comparing(Slow::task, TaskBar.SLOWEST_FIRST)),
                 maps,
                 from,

@@ -41,6 +41,9 @@ record Limit(Kind kind, String evidence, String remedy) {
     private static final long MIN_STRAGGLER_NANOS = 5_000_000_000L;
     private static final long MIN_OTHER_TASKS = 3;
 
+    /** A report that spans the end of a task also has the submits after it. */
+    private static final long REPORT_MILLIS = 1_500;
+
     /** Starts and ends blur the load of a single task. */
     private static final double MAX_LOAD_OF_ONE = 1.2;
 
@@ -63,7 +66,7 @@ record Limit(Kind kind, String evidence, String remedy) {
                         Kind.REPEATED_VALUE,
                         String.format(
                                 Locale.ROOT,
-                                "The same value is sent again and again: %,d tasks of %s have each brought %s, %s in all.",
+                                "The same value is sent again and again: %,d further tasks of %s have each brought %s, %s in all.",
                                 group.submitted().repeats(),
                                 group.name(),
                                 Figures.bytes(group.submitted().repeatedBytes()
@@ -89,6 +92,8 @@ record Limit(Kind kind, String evidence, String remedy) {
         Load beside = job.load(end - halfMillis, end);
         if (beside.busy() > MAX_LOAD_OF_ONE || beside.queued() >= 1 || job.cpus() - beside.cpus() < 0.5)
             return Optional.empty();
+        // A program that goes on submitting does not wait for the task, as for the loop of a monitor.
+        if (job.load(end - halfMillis, end - REPORT_MILLIS).submitted() > 0) return Optional.empty();
         return Optional.of(new Limit(
                 Kind.STRAGGLER,
                 String.format(
@@ -100,7 +105,7 @@ record Limit(Kind kind, String evidence, String remedy) {
                         runs ? "has run for" : "took",
                         time((double) nanos),
                         time((double) (job.ran().endedNanos() - (runs ? 0 : nanos)) / (double) others)),
-                "Split it into smaller tasks, or submit it first."));
+                "Split it into smaller tasks, so that the idle CPUs can share its work."));
     }
 
     private static Optional<Limit> shortTasks(JobFigures job) {

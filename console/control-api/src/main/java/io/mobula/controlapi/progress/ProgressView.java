@@ -105,7 +105,7 @@ public record ProgressView(
                 job.maps().stream().limit(JobReport.MAX_ROWS).toList(),
                 TimeLeft.of(job),
                 trace.silent().isEmpty() ? Limit.of(job) : Optional.empty(),
-                job.errors().stream().limit(JobReport.MAX_ROWS + 1).toList(),
+                job.errors(),
                 job.slowest().stream()
                         .limit(JobReport.MAX_ROWS)
                         .map(slow -> Bar.of(slow.node(), slow.task()))

@@ -12,6 +12,9 @@ import java.util.Optional;
  */
 record TimeLeft(Optional<Long> millis, Optional<String> unknownBecause) {
     private static final long SUBMIT_PAUSE_MILLIS = 2_000;
+    private static final long START_MILLIS = 30_000;
+    private static final double MIN_EARLY_SHARE = 0.1;
+    private static final String TOO_EARLY = "Too little has ended for an estimate";
 
     static TimeLeft of(JobFigures job) {
         if (!job.maps().isEmpty()) return ofMaps(job);
@@ -20,6 +23,7 @@ record TimeLeft(Optional<Long> millis, Optional<String> unknownBecause) {
                 || job.load(job.toMillis() - SUBMIT_PAUSE_MILLIS, job.toMillis() + SUBMIT_PAUSE_MILLIS)
                                 .submitted()
                         > 0) return unknown("The program still submits tasks");
+        if (isEarly(job.ran().ended(), job.submitted().total(), job.millis())) return unknown(TOO_EARLY);
         double nanos = 0;
         for (Group group : job.groups()) {
             if (group.submitted().open() == 0) continue;
@@ -41,10 +45,16 @@ record TimeLeft(Optional<Long> millis, Optional<String> unknownBecause) {
         for (OpenMap map : job.maps()) {
             if (map.total().isEmpty()) return unknown("The input of the map does not tell its size");
             if (map.done() == 0) return unknown("No item has ended yet");
+            if (isEarly(map.done(), map.total().get(), map.millis())) return unknown(TOO_EARLY);
             millis = Math.max(
                     millis, (double) map.millis() * (double) (map.total().get() - map.done()) / (double) map.done());
         }
         return known(millis);
+    }
+
+    /** The first tasks also wait for processes to start, and for code to be loaded and compiled. */
+    private static boolean isEarly(long done, long total, long millis) {
+        return millis < START_MILLIS && (double) done < MIN_EARLY_SHARE * (double) total;
     }
 
     private static TimeLeft known(double millis) {

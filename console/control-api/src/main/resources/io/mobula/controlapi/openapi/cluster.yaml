@@ -766,16 +766,18 @@ components:
             remedy: { type: string }
         errors:
           description: >-
-            The most frequent causes first. Errors that differ only in numbers, ids and quoted values have one cause. An
-            exception counts in each attempt.
+            The most frequent causes first, and then the tasks that did not run. Errors have one cause if their texts and
+            the names of their tasks differ only in numbers, ids, paths and quoted values. An exception counts in each
+            attempt.
           type: array
           items:
             type: object
-            required: [text, task, count]
+            required: [text, task, count, isVaried]
             properties:
               text: { type: string, description: One of the errors. }
               task: { type: string, description: The name of its task. }
               count: { type: integer, format: int64 }
+              isVaried: { type: boolean, description: Whether the other errors differ in such details. }
         slowest:
           description: By their time without waits, with those that still run.
           type: array

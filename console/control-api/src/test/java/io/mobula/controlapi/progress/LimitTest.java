@@ -3,6 +3,7 @@ package io.mobula.controlapi.progress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.report.Load;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LimitTest {
@@ -67,6 +68,14 @@ class LimitTest {
     }
 
     @Test
+    void aLongTaskIsNoStragglerWhileTheProgramSubmitsOthers() {
+        JobSketch job = busy().passes(30, new Load(1.05, 0, 0, 1.05, 0, 2, 1, 0.1, 0));
+        assertEquals(
+                Optional.of(Limit.Kind.FEW_TASKS),
+                Limit.of(job.running("heartbeat", 30).figures()).map(Limit::kind));
+    }
+
+    @Test
     void idleCpusAreBlamedOnTheProgramOnlyIfNoTaskIsReady() {
         assertEquals(
                 "CPUs are idle: the job keeps 1 of 8 busy, and no other task of it is ready to run.",
@@ -98,7 +107,7 @@ class LimitTest {
     @Test
     void aRepeatedValueMustBeLargeForTheTimeOfTheJob() {
         assertEquals(
-                "The same value is sent again and again: 159 tasks of fit have each brought 25 MiB, 3.9 GiB in all.",
+                "The same value is sent again and again: 159 further tasks of fit have each brought 25 MiB, 3.9 GiB in all.",
                 said(busy().repeats("fit", 159, 25 << 20)));
         assertEquals(NOTHING, said(busy().repeats("fit", 159, 200 << 10)));
         assertEquals(NOTHING, said(busy().repeats("fit", 2, 1 << 30)));

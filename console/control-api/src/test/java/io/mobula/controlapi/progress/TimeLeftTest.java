@@ -42,6 +42,18 @@ class TimeLeftTest {
     }
 
     @Test
+    void theSlowStartOfALargeJobGivesNoEstimate() {
+        String tooEarly = "Too little has ended for an estimate";
+        assertEquals(
+                tooEarly,
+                left(new JobSketch().passes(5, 8, 9).ended("fit", 8, 4).notBegun("fit", 800)));
+        assertEquals(
+                "400 s",
+                left(new JobSketch().passes(40, 8, 9).ended("fit", 80, 4).notBegun("fit", 800)));
+        assertEquals(tooEarly, left(started().map(8, Optional.of(1_000L), 5)));
+    }
+
+    @Test
     void aMapIsEstimatedByItsItems() {
         assertEquals("60 s", left(started().map(250, Optional.of(1_000L), 20)));
         assertEquals("No item has ended yet", left(started().map(0, Optional.of(1_000L), 20)));

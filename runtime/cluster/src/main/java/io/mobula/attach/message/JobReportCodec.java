@@ -25,7 +25,8 @@ final class JobReportCodec {
             proto.addErrors(JobReportProto.Cause.newBuilder()
                     .setText(cause.text())
                     .setTask(cause.task())
-                    .setCount(cause.count()));
+                    .setCount(cause.count())
+                    .setIsVaried(cause.isVaried()));
         for (JobReport.OpenMap map : report.maps()) {
             var open = JobReportProto.OpenMap.newBuilder()
                     .setName(map.name())

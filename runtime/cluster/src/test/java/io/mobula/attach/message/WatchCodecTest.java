@@ -79,7 +79,7 @@ class WatchCodecTest {
                 8,
                 List.of(new JobReport.Group(
                         "fit", new JobReport.Submitted(1, 2, 3, 4, 5, 6), new JobReport.Ran(7, 8, 9, 10, 11))),
-                List.of(new JobReport.Cause("a.B: c", "fit", 3)),
+                List.of(new JobReport.Cause("a.B: c", "fit", 3, true)),
                 List.of(bar),
                 List.of(
                         new JobReport.OpenMap("map", 1, Optional.of(0L), 3),

@@ -159,7 +159,7 @@ public final class EncodedPayloads implements Payloads {
      */
     private Prepared stored(
             Body body, Layout captures, List<RefKey> dependencyRefs, RefPorts.Encoding port, Cell result) {
-        large.warn(body, captures.sizeBytes());
+        large.warn(body, result.name(), captures.sizeBytes());
         CellRef<?> handle = putCaptures(captures, result.name());
         Cell cell = handle.cell;
         if (!result.isUnlisted) large.report(runtime(), result.name(), cell);

@@ -17,6 +17,7 @@ import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.ValueCodec;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Encodes and decodes the exceptions of user code. One that is too large or cannot be encoded travels as a {@link RemoteCause}. */
 public record ExceptionCodec(ValueCodec codec) {
@@ -28,6 +29,9 @@ public record ExceptionCodec(ValueCodec codec) {
     private static final int MOST_THROWN_BYTES = 16 << 20;
 
     private static final int MOST_SUMMARY_CHARS = 500;
+
+    /** Causes may form a cycle. */
+    private static final int MAX_CAUSES = 20;
 
     Failure.Application encode(Thrown thrown, JobRuntime runtime) {
         Encoded encoded;
@@ -69,8 +73,19 @@ public record ExceptionCodec(ValueCodec codec) {
         return new Failure.Application(codec.encode(parts, RefsPort.NONE), SharedPayloads.types(cause), summary(cause));
     }
 
-    /** The class and the beginning of the message, on one line and without secrets. */
+    /** The exception, and its innermost cause unless the message repeats that. */
     private static String summary(Throwable error) {
+        String own = line(error);
+        String root = Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .reduce((_, inner) -> inner)
+                .map(ExceptionCodec::line)
+                .orElseThrow();
+        return own.contains(root) ? own : own + "; caused by " + root;
+    }
+
+    /** The class and the beginning of the message, on one line and without secrets. */
+    private static String line(Throwable error) {
         String message;
         try {
             message = Objects.requireNonNullElse(error.getMessage(), "");

@@ -22,11 +22,11 @@ final class LargeCaptures {
         this.store = store;
     }
 
-    void warn(Body body, long size) {
+    void warn(Body body, String task, long size) {
         if (timesByCode.merge(body.code(), 1, Integer::sum) != 2) return;
         LOG.warn(
-                "{}: captured data ({} bytes) travels with every submit; put it once and capture the ref",
-                body.facts().title(),
+                "Task {} brings {} bytes with each submit. If that is the same data each time, store it once with put(), and give the tasks its ref",
+                task,
                 "%,d".formatted(size));
     }
 
