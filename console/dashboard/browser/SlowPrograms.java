@@ -2,6 +2,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -13,7 +14,10 @@ public class SlowPrograms {
         try (Mobula mobula = Mobula.connect()) {
             switch (arguments[0]) {
                 case "straggler" -> straggler(mobula);
+                case "repeated" -> repeated(mobula);
+                case "serial" -> serial(mobula);
                 case "million" -> million(mobula);
+                case "short" -> awaitAll(mobula, 3, n -> mobula.submit(() -> n));
                 default -> throw new IllegalArgumentException(arguments[0]);
             }
         }
@@ -30,6 +34,17 @@ public class SlowPrograms {
             if (n < 3) throw new IllegalStateException(MARKUP + " in row " + n);
             return n;
         }));
+    }
+
+    /** Sends one large array with each task, until it is stopped. */
+    private static void repeated(Mobula mobula) {
+        double[] prices = new Random(1).doubles(4_000_000).toArray();
+        while (true) awaitAll(mobula, 4, n -> mobula.task().name("look up").submit(() -> (int) prices[n]));
+    }
+
+    /** Waits for each task before it submits the next, until it is stopped. */
+    private static void serial(Mobula mobula) {
+        while (true) mobula.task().name("step").submit(() -> Thread.sleep(300)).get();
     }
 
     private static void million(Mobula mobula) {

@@ -6,10 +6,11 @@ import { join, resolve } from 'node:path';
 
 const root = resolve('../..');
 
-/** A cluster  in a temporary folder. */
+/** A cluster in a temporary folder. */
 export class Cluster {
   private readonly folder = mkdtempSync(join(tmpdir(), 'mobula-browser-'));
   private readonly dir = join(this.folder, 'cluster');
+  private address = '';
   url = '';
 
   constructor(private readonly nodes = 2) {}
@@ -28,6 +29,7 @@ export class Cluster {
     const url = /http:\/\/[\w.]+:\d+/.exec(said)?.[0];
     if (!url) throw new Error(`The cluster printed no address of the dashboard: ${said}`);
     this.url = url;
+    this.address = /MOBULA_ADDRESS=(\S+)/.exec(said)?.[1] ?? '';
   }
 
   get token(): string {
@@ -74,6 +76,11 @@ export class Cluster {
     } finally {
       await embedded.remove();
     }
+  }
+
+  /** Runs a program outside the cluster, to its end. */
+  run(source: string, ...words: string[]): void {
+    this.mobulaWith({ MOBULA_ADDRESS: this.address, MOBULA_FILES: 'off' }, 'run', source, ...words);
   }
 
   apply(workflow: string): void {

@@ -67,8 +67,19 @@ describe('the page of a program', () => {
     await page.getByRole('img', { name: '18 finished, 3 failed, 1 cancelled' }).waitFor();
   });
 
-  test('a million tasks are all counted, and the page stays small', async () => {
+  for (const [program, sentence] of [
+    ['repeated', /^The same value is sent again and again: [\d,]+ further tasks of look up have each brought 30.5 MiB/],
+    ['serial', /^CPUs are idle: the job keeps [\d.]+ of 4 busy/],
+  ] as const)
+    test(`the page names the limit of the program ${program}`, async () => {
+      await open(program);
+      await page.getByText(sentence).waitFor();
+      cluster.mobula('stop', program);
+    });
+
+  test('a million tasks are counted while they run, and the page stays small', async () => {
     await open('million');
+    await stat('Tasks ended', /^Tasks ended[1-9]\d{0,2},\d{3} of/);
     await stat('Tasks ended', '1,000,000 of 1,000,000');
     await stat('Failed', /^Failed1 ArithmeticException/);
     await page.locator('.stream path.stream-computing').first().waitFor({ state: 'attached' });
@@ -77,5 +88,22 @@ describe('the page of a program', () => {
     assert.ok((await page.locator('.stream g').count()) <= 1_500);
     const answer = await page.request.get('/api/v1/jobs/million/progress');
     assert.ok((await answer.body()).length < 400_000);
+  });
+
+  test('a program from outside the cluster keeps its name and its page after its end', async () => {
+    cluster.run('browser/SlowPrograms.java', 'short');
+    const visitor = (await newVisitor(browser, cluster.url)).page; // Chromium reports the 404 of the job as an error.
+    await visitor.goto('/jobs');
+    const rows = visitor.getByRole('table', { name: 'Ended programs' }).locator('tbody tr');
+    await rows.getByText('SlowPrograms').click();
+    await visitor.getByRole('heading', { name: 'SlowPrograms' }).waitFor();
+    await visitor.getByText('The program has ended').waitFor();
+    await visitor.locator('.stat', { hasText: '3 of 3' }).waitFor();
+    await visitor.close();
+  });
+
+  test('the page says that the counts of a dead node are missing', async () => {
+    cluster.kill('node-2');
+    await page.getByText('Since this program began, node-2 has died or left').waitFor();
   });
 });

@@ -6,6 +6,7 @@ import { formatDateTime } from '../../text/format';
 import { isDriverId, nodeLink } from '../cluster/links';
 import { JobLog, TaskLog } from '../logs/logs';
 import { ActorTable } from './ActorTable';
+import { useEndedPrograms } from './endings';
 import { GroupTable } from './GroupTable';
 import { JobProgress } from './JobProgress';
 import { ObjectTable } from './ObjectTable';
@@ -40,13 +41,12 @@ export function JobPage({ id }: { id: string }) {
 
 /** A program that was started outside the cluster leaves the list of jobs when it ends. Its work stays on the nodes. */
 function UnlistedProgram({ driver }: { driver: string }) {
-  const events = useGet('/api/v1/events', { query: { search: `the job of ${driver} ` } }, { everyMillis: 10_000 });
-  const end = events.data?.items.find(({ subject }) => subject === driver);
+  const [end] = useEndedPrograms(driver);
   const scope = { job: driver };
   return (
-    <Page title={driver} parents={[{ label: 'Jobs', to: '/jobs' }]}>
+    <Page title={end?.name ?? driver} parents={[{ label: 'Jobs', to: '/jobs' }]}>
       <Notice tone="idle" title={end ? 'The program has ended' : 'The program is not connected'}>
-        {end && `${formatDateTime(end.time)}: ${end.text}. `}
+        {end && `${formatDateTime(end.time)}: ${end.cause}. `}
         This page shows what the nodes still have of its work.
       </Notice>
       <Tabs

@@ -6,6 +6,7 @@ import { Card, Empty, Loaded, Notice, Stat, StateBadge, StateBar, Stats, Table, 
 import { ABSENT, formatCount, formatDuration, formatShare, plural } from '../../text/format';
 import { nodeLink, silentNotice } from '../cluster/links';
 import { formatStep } from '../runs/run';
+import { useNodesGoneSince } from './endings';
 import { TaskStream } from './TaskStream';
 import { shortError } from './TaskTable';
 import './jobs.css';
@@ -42,6 +43,7 @@ export function JobProgress({ id }: { id: string }) {
         ) : (
           <>
             {silentNotice(job)}
+            <GoneNodes job={job} />
             {job.tasks.total > 0 ? (
               <Summary job={job} />
             ) : (
@@ -66,6 +68,17 @@ export function JobProgress({ id }: { id: string }) {
         )
       }
     </Loaded>
+  );
+}
+
+function GoneNodes({ job }: { job: Progress }) {
+  const gone = useNodesGoneSince(Math.min(...job.nodes.map(({ load }) => load[0]?.from ?? Infinity)));
+  if (gone.length === 0) return null;
+  return (
+    <Notice tone="warn">
+      Since this program began, {gone.join(', ')} {gone.length === 1 ? 'has' : 'have'} died or left. The tasks that were
+      counted there are missing on this page.
+    </Notice>
   );
 }
 
@@ -121,13 +134,23 @@ function TotalsBar({ tasks }: { tasks: Totals }) {
 
 function Errors({ errors }: { errors: Progress['errors'] }) {
   return (
-    <Card title="Errors by cause" hint="One example of each. An attempt that was retried counts too" flush>
+    <Card title="Errors by cause" hint="An attempt that was retried counts too" flush>
       <Table
         label="Errors by cause"
         rows={errors}
         onRowClick={({ task }) => showTasks(task, 'FAILED')}
         columns={[
-          { header: 'Error', grow: true, wrap: true, cell: ({ text }) => shortError(text) },
+          {
+            header: 'Error',
+            grow: true,
+            wrap: true,
+            cell: ({ text, isVaried }) => (
+              <>
+                {shortError(text)}
+                {isVaried && <span className="muted"> (or with other numbers, paths or values)</span>}
+              </>
+            ),
+          },
           { header: 'Task', wideOnly: true, wrap: true, width: 240, cell: ({ task }) => formatStep(task) },
           { header: 'Times', numeric: true, cell: ({ count }) => formatCount(count) },
         ]}
