@@ -140,8 +140,10 @@ class ProgramCalls:
         function = call.code() if call.name is None else self._method(call, call.name)
         if call.form is not None:
             return call.with_java_arguments(function)
-        import_nanos = time.monotonic_ns() - begin
+        import_nanos, modules = time.monotonic_ns() - begin, len(sys.modules)
         positional, named, call.retried, given, puts_each = calls.Arguments.load(call.values)
+        if len(sys.modules) > modules:  # the classes of the arguments were imported, which moves no data
+            import_nanos = time.monotonic_ns() - begin
         if call.name is None:
             options.enter(given)
         context.running.set((call.number, call.name or name_of(function)))
