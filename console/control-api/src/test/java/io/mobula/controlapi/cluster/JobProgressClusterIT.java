@@ -94,6 +94,25 @@ class JobProgressClusterIT {
         assertEquals(2, counts.at("/items/0/counts/FAILED").asInt());
     }
 
+    private static int wrap(String reason) {
+        throw new IllegalStateException("cannot load", new RuntimeException("between", new IOException(reason)));
+    }
+
+    @Test
+    void oneWrapperAroundDifferentCausesHasARowForEach() {
+        try (Mobula mobula = node.connect()) {
+            for (String reason : List.of("disk full", "no access", "disk full"))
+                assertThrows(
+                        MobulaException.class, mobula.task().name("wrapped").submit(() -> wrap(reason))::get);
+        }
+        JsonNode job = await(
+                driverOf("wrapped"),
+                found -> found.get("errors").size() == 2
+                        && found.at("/errors/0/count").asInt(0) == 2);
+        String wrapper = "java.lang.IllegalStateException: cannot load; caused by java.io.IOException: ";
+        assertEquals(Map.of(wrapper + "disk full", 2, wrapper + "no access", 1), errors(job));
+    }
+
     @Test
     void anotherProjectSeesNothingOfAJob() {
         node.api().post("/api/v1/projects", Map.of("name", "sales")).ok();
