@@ -81,9 +81,10 @@ class RealServersTest extends SharedServeFixture {
         String program = "['" + System.getProperty("tests.llama") + "', --threads, 1,";
         deploy(blocks("yaml").get(1).replace("[llama-server,", program), folder);
         ServeFixture.until(() -> ask("GET /v1/models/chat", "").startsWith("200"));
+        // Even at temperature 0, the model does not stop after its first sentence on every machine.
+        String firstSentence = blocks("python").get(1).replace("stream=True", "stream=True, max_tokens=7");
         assertEquals(
-                "The capital of France is Paris.['chat'] 3 model_not_found",
-                python(blocks("python").get(1) + MORE_OF_OPENAI));
+                "The capital of France is Paris.['chat'] 3 model_not_found", python(firstSentence + MORE_OF_OPENAI));
         var monitor = new ServeMonitor(mobula.withNamespace(Serve.NAMESPACE));
         ServeFixture.until(() -> monitor.tokenFigures().values().stream()
                         .mapToLong(TokenFigures::tokens)
