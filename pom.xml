@@ -25,7 +25,7 @@
   <!-- All versions are set here, or in build/bom/pom.xml if users' programs need them too. -->
   <properties>
     <!-- Mobula's version. Change it with `bin/tool version`, which also renews its copies. -->
-    <revision>0.5.0-SNAPSHOT</revision>
+    <revision>0.6.0-SNAPSHOT</revision>
 
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

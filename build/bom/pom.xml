@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.mobula</groupId>
   <artifactId>mobula-bom</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Mobula BOM</name>
   <description>The versions of Mobula's artifacts, and of Kryo, Scala, Netty and Protobuf, which they share with other libraries of a program.</description>

@@ -1,5 +1,5 @@
 # An image that runs one node. Build it in a clone, and add `--target python` for the variant with Python and uv:
-#   ./mobula package /tmp/image && docker build -t mobula:0.5.0-SNAPSHOT -f cluster-config/deploy/Dockerfile /tmp/image
+#   ./mobula package /tmp/image && docker build -t mobula:0.6.0-SNAPSHOT -f cluster-config/deploy/Dockerfile /tmp/image
 
 # Debian or Ubuntu, with a JDK 25 on the PATH.
 ARG BASE=docker.io/library/eclipse-temurin:25-jdk-noble
@@ -22,7 +22,7 @@ RUN apt-get update \
     && chmod 775 /var/lib/mobula
 COPY --from=kubectl /bin/kubectl /usr/local/bin/kubectl
 
-ARG VERSION=0.5.0-SNAPSHOT
+ARG VERSION=0.6.0-SNAPSHOT
 LABEL org.opencontainers.image.version=$VERSION
 # The AOT caches fit only this JDK, so they are made here.
 RUN --mount=type=bind,target=/context \

@@ -237,7 +237,7 @@ spec:
       tolerations: []
       containers:
         - name: operator
-          image: "mobula:0.5.0-SNAPSHOT"
+          image: "mobula:0.6.0-SNAPSHOT"
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -326,7 +326,7 @@ spec:
       initContainers:
         # A node needs its token and key with mode 0600, and its tasks must not see the key of the CA.
         - name: files
-          image: "mobula:0.5.0-SNAPSHOT"
+          image: "mobula:0.6.0-SNAPSHOT"
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -369,7 +369,7 @@ spec:
             - { name: files, mountPath: /etc/mobula }
       containers:
         - name: node
-          image: "mobula:0.5.0-SNAPSHOT"
+          image: "mobula:0.6.0-SNAPSHOT"
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -497,7 +497,7 @@ spec:
       initContainers:
         # A node needs its token and key with mode 0600, and its tasks must not see the key of the CA.
         - name: files
-          image: "mobula:0.5.0-SNAPSHOT"
+          image: "mobula:0.6.0-SNAPSHOT"
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -537,7 +537,7 @@ spec:
             - { name: files, mountPath: /etc/mobula }
       containers:
         - name: node
-          image: "mobula:0.5.0-SNAPSHOT"
+          image: "mobula:0.6.0-SNAPSHOT"
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -2,6 +2,6 @@ apiVersion: v2
 name: mobula
 description: A Mobula cluster with control nodes and workers
 type: application
-version: 0.5.0-SNAPSHOT
-appVersion: 0.5.0-SNAPSHOT
+version: 0.6.0-SNAPSHOT
+appVersion: 0.6.0-SNAPSHOT
 kubeVersion: ">=1.27.0-0"

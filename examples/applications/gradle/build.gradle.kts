@@ -12,7 +12,7 @@ java {
 }
 
 dependencies {
-    implementation(platform("io.mobula:mobula-bom:0.5.0-SNAPSHOT"))
+    implementation(platform("io.mobula:mobula-bom:0.6.0-SNAPSHOT"))
     implementation("io.mobula:mobula-ml")
     runtimeOnly("io.mobula:mobula-runtime")
 }

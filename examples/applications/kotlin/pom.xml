@@ -19,7 +19,7 @@
       <dependency>
         <groupId>io.mobula</groupId>
         <artifactId>mobula-bom</artifactId>
-        <version>0.5.0-SNAPSHOT</version>
+        <version>0.6.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -8,7 +8,7 @@ from mobula._settings import main_part as _main_part  # noqa: F401 - it must see
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deployment_file
 from mobula.training import Worker, current_worker
 
-__version__ = "0.5.0.dev0"
+__version__ = "0.6.0.dev0"
 
 if "MOBULA_WITHHELD_IN" in _os.environ:
     from mobula._worker import submitted as _submitted
