@@ -16,15 +16,9 @@ export class Cluster {
   constructor(private readonly nodes = 2) {}
 
   /** Starts the cluster. A restart keeps the port of the dashboard. */
-  start(requireToken: 'auto' | 'always' = 'auto', more: string[] = []): void {
+  start(more: string[] = []): void {
     const port = this.url ? new URL(this.url).port : 0;
-    const settings = [
-      '--set',
-      `api.port=${port}`,
-      '--set',
-      `api.require-token=${requireToken}`,
-      ...more.flatMap((setting) => ['--set', setting]),
-    ];
+    const settings = [`api.port=${port}`, ...more].flatMap((setting) => ['--set', setting]);
     const said = this.mobula('cluster', 'up', '--nodes', String(this.nodes), '--cpus', '2', ...settings);
     const url = /http:\/\/[\w.]+:\d+/.exec(said)?.[0];
     if (!url) throw new Error(`The cluster printed no address of the dashboard: ${said}`);

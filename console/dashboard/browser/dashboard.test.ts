@@ -3,7 +3,15 @@ import assert from 'node:assert/strict';
 import { after, afterEach, before, describe, test, type TestContext } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Cluster } from './cluster';
-import { launchChromium, loaded, longestPauseMillis, newVisitor, WAIT_LIMIT_MILLIS } from './visitor';
+import {
+  launchChromium,
+  loaded,
+  logInAsAdmin,
+  longestPauseMillis,
+  newAdmin,
+  newVisitor,
+  WAIT_LIMIT_MILLIS,
+} from './visitor';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 
@@ -18,10 +26,11 @@ describe('the dashboard in Chromium', () => {
   const shows = (text: string | RegExp) => page.locator('main').getByText(text).first().waitFor();
 
   async function logIn(token: string) {
-    await button('Log in').click();
     await page.getByLabel('Token', { exact: true }).fill(token);
-    await confirm('Log in');
+    await button('Log in').click();
     await button('Log out').waitFor();
+    // Requests between a logout and the login are refused.
+    problems.push(...problems.splice(0).filter((problem) => !problem.includes('status of 401')));
   }
 
   before(async () => {
@@ -42,8 +51,9 @@ describe('the dashboard in Chromium', () => {
     cluster.remove();
   });
 
-  test('a visitor without a token reads and cannot change anything', async () => {
+  test('a viewer reads and cannot change anything', async () => {
     await page.goto('/jobs');
+    await logIn(cluster.mobula('token', 'create', 'guest', '--role', 'viewer').trim());
     await shows('No jobs');
     assert.equal(await button('Submit a job').isDisabled(), true);
     assert.equal(await page.getByRole('link', { name: 'Tokens' }).count(), 0);
@@ -53,6 +63,7 @@ describe('the dashboard in Chromium', () => {
 
   test('an admin submits a jar, and follows and searches its log', async () => {
     await page.goto('/jobs');
+    await button('Log out').click();
     await logIn(cluster.token);
     await button('Submit a job').click();
     await page.getByLabel('Jar').setInputFiles(cluster.buildJar('Workload'));
@@ -126,7 +137,7 @@ describe('the dashboard in Chromium', () => {
   }
 
   async function followingTab(path: string): Promise<Page> {
-    const { page: tab } = await newVisitor(browser, cluster.url);
+    const { page: tab } = await newAdmin(browser, cluster);
     await tab.clock.install();
     // The jumps of the clock must not end the long poll as too late.
     await tab.addInitScript(() => void (AbortSignal.timeout = () => new AbortController().signal));
@@ -162,6 +173,7 @@ describe('the dashboard in Chromium', () => {
   test('eight windows share one long poll, which another takes over', async () => {
     const windows = await browser.newContext({ baseURL: cluster.url });
     windows.setDefaultTimeout(WAIT_LIMIT_MILLIS);
+    await logInAsAdmin(windows, cluster);
     for (let count = 0; count < 8; count++) {
       const tab = await windows.newPage();
       await tab.goto('/runs?workflow=waits');
@@ -234,7 +246,7 @@ describe('the dashboard in Chromium', () => {
   });
 
   test('a program that is not in the list of jobs still has a page', async () => {
-    const visitor = (await newVisitor(browser, cluster.url)).page; // Chromium reports the 404 of the job as an error.
+    const visitor = (await newAdmin(browser, cluster)).page; // Chromium reports the 404 of the job as an error.
     await visitor.goto('/jobs/driver-9999');
     await visitor.getByText('The program is not connected').waitFor();
     await visitor.getByRole('tab', { name: 'Task output' }).waitFor();
@@ -394,7 +406,7 @@ describe('the dashboard in Chromium', () => {
     cluster.stop();
     await banner.waitFor();
     await page.getByRole('table', { name: 'Nodes' }).getByText('node-1').waitFor();
-    cluster.start('always');
+    cluster.start();
     await banner.waitFor({ state: 'detached' });
     await page.close();
     // Chromium reports each failed request as an error.
@@ -404,7 +416,7 @@ describe('the dashboard in Chromium', () => {
     );
   });
 
-  test('a server that needs a token shows only the login, and then the page that was asked for', async () => {
+  test('a visitor without a token sees only the login, and then the page that was asked for', async () => {
     const guest = (await newVisitor(browser, cluster.url)).page;
     await guest.goto('/events');
     await guest.getByLabel('Token').fill('wrong');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, afterEach, before, describe, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
 import { Cluster } from './cluster';
-import { launchChromium, newVisitor } from './visitor';
+import { launchChromium, newAdmin } from './visitor';
 
 const MARKUP = '<img src=x onerror=alert(1)>';
 
@@ -25,7 +25,7 @@ describe('the page of a program', () => {
     browser = await launchChromium();
     cluster.start();
     jar = cluster.buildJar('SlowPrograms');
-    ({ page, problems } = await newVisitor(browser, cluster.url));
+    ({ page, problems } = await newAdmin(browser, cluster));
   });
 
   afterEach(() => assert.deepEqual(problems.splice(0), []));
@@ -92,7 +92,7 @@ describe('the page of a program', () => {
 
   test('a program from outside the cluster keeps its name and its page after its end', async () => {
     cluster.run('browser/SlowPrograms.java', 'short');
-    const visitor = (await newVisitor(browser, cluster.url)).page; // Chromium reports the 404 of the job as an error.
+    const visitor = (await newAdmin(browser, cluster)).page; // Chromium reports the 404 of the job as an error.
     await visitor.goto('/jobs');
     const rows = visitor.getByRole('table', { name: 'Ended programs' }).locator('tbody tr');
     await rows.getByText('SlowPrograms').click();

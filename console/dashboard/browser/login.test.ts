@@ -20,7 +20,7 @@ test('people log in with a provider, below the path of a proxy, and work in thei
   writeFileSync(join(folder, 'secret'), `${CLIENT_SECRET}\n`);
   const cluster = new Cluster(1);
   t.after(() => cluster.remove());
-  cluster.start('auto', [
+  cluster.start([
     `api.public-url="${url}"`,
     `login.issuer="${issuer}"`,
     'login.client-id=mobula',

@@ -119,7 +119,6 @@ describe('pipelines by keyboard', () => {
     cluster.apply(sales(1));
     ({ page, problems } = await newVisitor(browser, cluster.url));
     await page.goto('/workflows');
-    await activate(button('Log in'));
     await type('Token', cluster.token);
     await press('Enter');
     await button('Log out').waitFor();

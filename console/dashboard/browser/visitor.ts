@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { chromium, type Browser, type Page } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
+import type { Cluster } from './cluster';
 
 export const WAIT_LIMIT_MILLIS = 180_000;
 
@@ -39,6 +40,18 @@ export async function newVisitor(browser: Browser, url: string): Promise<Visitor
     void dialog.dismiss();
   });
   return { page, problems };
+}
+
+/** A tab whose browser has logged in with the cluster's token. */
+export async function newAdmin(browser: Browser, cluster: Cluster): Promise<Visitor> {
+  const visitor = await newVisitor(browser, cluster.url);
+  await logInAsAdmin(visitor.page.context(), cluster);
+  return visitor;
+}
+
+export async function logInAsAdmin(context: BrowserContext, cluster: Cluster): Promise<void> {
+  const options = { data: { token: cluster.token }, timeout: WAIT_LIMIT_MILLIS, failOnStatusCode: true };
+  await context.request.post(`${cluster.url}/api/v1/session`, options);
 }
 
 /** Waits until the page has a heading and all its sections have their data. */

@@ -5,7 +5,7 @@ import { useStore } from '../../api/store';
 import { refreshAll } from '../../api/usePoll';
 import { address } from '../../app/router';
 import { useSession } from '../../app/session';
-import { Card, Dialog, Icon, Notice, toast } from '../../components';
+import { Card, Icon, Notice, toast } from '../../components';
 import { formatUser } from '../../text/format';
 import { beginProviderLogin, providerFailure } from './provider';
 
@@ -68,7 +68,7 @@ function ProviderButton({ loginUrl }: { loginUrl: string }) {
   );
 }
 
-function LoginForm({ onDone }: { onDone?: () => void }) {
+function LoginForm() {
   const { loginUrl } = useSession();
   const [failure, setFailure] = useState<string>();
 
@@ -77,7 +77,6 @@ function LoginForm({ onDone }: { onDone?: () => void }) {
     const token = String(new FormData(event.currentTarget).get('token')).trim();
     try {
       await api.POST('/api/v1/session', { body: { token } });
-      onDone?.();
       refreshAll();
     } catch (error) {
       setFailure(toApiError(error).message);
@@ -103,40 +102,26 @@ function LoginForm({ onDone }: { onDone?: () => void }) {
   );
 }
 
-/** The user's name and role, with a button to log in or out. */
+/** The user's name and role, with a button to log out. */
 export function Account() {
-  const { user, role, loggedIn } = useSession();
-  const [asking, setAsking] = useState(false);
+  const { user, role } = useSession();
   return (
     <>
       <div className="grow">
-        {loggedIn ? (
-          <div className="truncate" title={user}>
-            {user && formatUser(user)}
-          </div>
-        ) : (
-          <button type="button" className="link" onClick={() => setAsking(true)}>
-            Log in
-          </button>
-        )}
+        <div className="truncate" title={user}>
+          {user && formatUser(user)}
+        </div>
         <div className="muted">{role}</div>
       </div>
-      {loggedIn && (
-        <button
-          type="button"
-          className="button small quiet"
-          aria-label="Log out"
-          title="Log out"
-          onClick={() => void logOut()}
-        >
-          <Icon name="logout" />
-        </button>
-      )}
-      {asking && (
-        <Dialog title="Log in" onClose={() => setAsking(false)}>
-          <LoginForm onDone={() => setAsking(false)} />
-        </Dialog>
-      )}
+      <button
+        type="button"
+        className="button small quiet"
+        aria-label="Log out"
+        title="Log out"
+        onClick={() => void logOut()}
+      >
+        <Icon name="logout" />
+      </button>
     </>
   );
 }

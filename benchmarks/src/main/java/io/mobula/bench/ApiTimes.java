@@ -25,8 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures how fast the control API of a cluster answers for many runs, a run with many steps, and many waiting tasks. The arguments are
- * the server's URL, the numbers of runs and of steps, and optionally that of tasks; a size of 0 skips its part. The server must let viewers
- * in without a token, as it does on a loopback address.
+ * the server's URL, the numbers of runs and of steps, and optionally that of tasks; a size of 0 skips its part. {@code MOBULA_TOKEN} must be set.
  */
 public final class ApiTimes {
     private static final int STARTERS = 64;
@@ -60,7 +59,7 @@ public final class ApiTimes {
     }
 
     public static void main(String[] arguments) throws Exception {
-        var times = new ApiTimes(arguments[0], Map.of());
+        var times = new ApiTimes(arguments[0], Map.of("Authorization", "Bearer " + System.getenv("MOBULA_TOKEN")));
         try (Mobula mobula = Mobula.connect()) {
             Workflows workflows = Workflows.on(mobula);
             int runs = Integer.parseInt(arguments[1]);

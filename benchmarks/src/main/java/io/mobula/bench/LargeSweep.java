@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,7 @@ import java.util.regex.Pattern;
  */
 public final class LargeSweep {
     private static final int REPORTS = 10;
+    private static final String TOKEN = UUID.randomUUID().toString();
     private static final int ROUNDS = 3;
     private static final int REQUESTS = 21;
 
@@ -46,7 +48,8 @@ public final class LargeSweep {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         int trials = Integer.parseInt(arguments[0]);
         int port = Integer.parseInt(arguments[1]);
-        ConnectOptions options = ConnectOptions.embedded().withDirectory(Path.of(arguments[2]));
+        ConnectOptions options =
+                ConnectOptions.embedded().withDirectory(Path.of(arguments[2])).withToken(TOKEN);
         try (Mobula plain = Mobula.connect(options);
                 Mobula recorded = withDashboard(options, port);
                 HttpClient http = HttpClient.newHttpClient()) {
@@ -103,7 +106,11 @@ public final class LargeSweep {
     }
 
     private static String get(HttpClient http, String url) throws IOException, InterruptedException {
-        var answer = http.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
+        var answer = http.send(
+                HttpRequest.newBuilder(URI.create(url))
+                        .header("Authorization", "Bearer " + TOKEN)
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) throw new IOException(url + " has answered " + answer.body());
         return answer.body();
     }

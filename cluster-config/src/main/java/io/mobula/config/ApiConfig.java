@@ -9,7 +9,6 @@ import java.util.Optional;
  *
  * @param port empty if the node serves neither
  * @param tls whether the server uses HTTPS with the node's certificate
- * @param tokenNeeded whether reading needs a token too
  * @param allowedOrigins other sites whose pages may call the API
  * @param publicUrl the address that browsers use, without a final slash
  */
@@ -17,7 +16,6 @@ public record ApiConfig(
         Optional<Port> port,
         String host,
         boolean tls,
-        boolean tokenNeeded,
         List<String> allowedOrigins,
         long heapBytes,
         Optional<URI> publicUrl,

@@ -22,15 +22,10 @@ final class ApiSettings {
                     "api.host",
                     "so tokens would cross the network without TLS. Set tls.mode = on, or api.tls = off behind a proxy that adds TLS.");
         Optional<URI> publicUrl = publicUrl(values);
-        boolean tokenNeeded = publicUrl.isPresent()
-                || isSetTo(values, "api.require-token", "always")
-                || tls.on()
-                || !Hosts.isLoopback(host);
         return new ApiConfig(
                 port(values),
                 host,
                 tls.on() && !plain,
-                tokenNeeded,
                 origins(values),
                 values.bytes("api.heap", Range.bytes(64L << 20, 1L << 40)),
                 publicUrl,

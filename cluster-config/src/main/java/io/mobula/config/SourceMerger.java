@@ -132,6 +132,12 @@ final class SourceMerger {
     private Config withoutUnknown(Config layer) {
         Config[] known = {layer};
         KnownSettings.leaves(layer.root(), "", (key, value) -> {
+            if (RetiredSettings.contains(key)) {
+                RetiredSettings.objection(key, String.valueOf(value.unwrapped()))
+                        .ifPresent(why -> problems.add(value, key, why));
+                known[0] = known[0].withoutPath(key);
+                return;
+            }
             if (keys.exists(key)) {
                 if (refused(key, value)) known[0] = known[0].withoutPath(key);
                 return;

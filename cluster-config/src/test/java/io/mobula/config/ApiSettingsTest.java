@@ -15,12 +15,9 @@ class ApiSettingsTest {
     private static final Machine MACHINE = new Machine(8, 16L << 30, "box", Path.of("/home/u"), Path.of("/srv"));
 
     @Test
-    void readingNeedsNoTokenOnlyOnLoopbackWithoutTls() {
-        assertFalse(load().tokenNeeded());
-        assertTrue(load("api.require-token=always").tokenNeeded());
-        assertTrue(load("tls.mode=on", "tls.ca=/ca.crt", "api.tls=off").tokenNeeded());
-        assertTrue(load("profile=lan", "tls.mode=off").tokenNeeded());
-        assertTrue(load("api.host=0.0.0.0", "api.tls=off").tokenNeeded());
+    void theRetiredSettingForTokensChangesNothing() {
+        assertEquals(load(), load("api.require-token=always"));
+        assertEquals(load(), load("api.require-token=auto"));
     }
 
     @Test

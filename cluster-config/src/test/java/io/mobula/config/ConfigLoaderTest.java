@@ -445,7 +445,6 @@ class ConfigLoaderTest {
         };
         ApiConfig api = load(valid).api();
 
-        assertTrue(api.tokenNeeded());
         assertEquals(
                 "https://example.org/mobula/login/callback",
                 api.login().orElseThrow().callback().toString());

@@ -21,7 +21,7 @@ class MisspeltVariablesTest {
     @ParameterizedTest
     @CsvSource({
         "MOBULA_NODE_CPU, MOBULA_NODE_CPUS",
-        "MOBULA_API_REQUIRETOKEN, MOBULA_API_REQUIRE_TOKEN",
+        "MOBULA_API_PUBLICURL, MOBULA_API_PUBLIC_URL",
         "MOBULA_ADRESS, MOBULA_ADDRESS",
         "MOBULA_TOKNE, MOBULA_TOKEN"
     })
@@ -37,7 +37,7 @@ class MisspeltVariablesTest {
                 "ADDRESS", "ASSET", "ASSETS", "ATTEMPT", "CA", "CACHE", "COMMAND", "CONFIG", "DASHBOARD_PORT", "DIR",
                 "FLAGS", "JDK", "JOB", "JOB_TOKEN", "LIB", "LOG_TO_DRIVER", "OUTCOME", "PARTITION", "PLACE", "PROJECT",
                 "TOKEN", "UPLOAD", "PORT", "SERVICE_HOST", "MY_OWN_SWITCH", "ADDRESS2", "TOKEN1", "NODE1_CPUS",
-                        "API_REQUIRE_TOKEN_2"
+                        "API_PUBLIC_URL_2"
             })
     void otherVariablesOfMobulaAndOfTheUserPass(String name) {
         assertDoesNotThrow(() -> start(Map.of("MOBULA_" + name, "1")));

@@ -132,7 +132,7 @@ class ClientsIT {
 
     private Cluster startCluster(String... options) throws IOException {
         Command up = outside.command(CHECKOUT.resolve("mobula"), "cluster", "up", "--nodes", 1)
-                .with("--set", "api.port=0", "--set", "api.require-token=always", List.of(options));
+                .with("--set", "api.port=0", List.of(options));
         String said = String.join("\n", Outside.run(up));
         String token = Files.readString(outside.cluster().resolve("token")).strip();
         var cluster = new Cluster(wordAfter("Dashboard: ", said), wordAfter("export MOBULA_ADDRESS=", said), token);

@@ -67,7 +67,6 @@ final class ControlApi implements AutoCloseable {
         var audit = new AuditLog(ofDefault.backend()::journal);
         var authenticator = new Authenticator(adminToken, tokens, clock, settings.login());
         var facts = new AccessOperations.Server(
-                settings.tokenNeeded(),
                 backend.cluster().isEmpty(),
                 ids(document, operation -> operation.role().equals(Optional.of(Role.RUNNER))),
                 ids(document, operation -> operation.scope() == Scope.PROJECT));
@@ -130,6 +129,11 @@ final class ControlApi implements AutoCloseable {
     /** A one-time code that logs a browser in as admin. */
     String newLoginCode() {
         return api.authenticator().newCode(Caller.CLUSTER).code();
+    }
+
+    /** A code that logs any number of browsers in as viewers, until this server stops. */
+    String viewerCode() {
+        return api.authenticator().viewerCode();
     }
 
     /** The ids of the operations that have a handler. */

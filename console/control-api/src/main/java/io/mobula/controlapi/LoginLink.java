@@ -9,15 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
-/** A link that logs one browser in. The code is in the fragment, which browsers send to no server or proxy. */
+/** A link that logs a browser in. The code is in the fragment, which browsers send to no server or proxy. */
 record LoginLink(URI server, String code) {
-    /** The address of a project's pages. */
-    static URI pagesOf(URI server, ProjectName project) {
-        return project.isDefault() ? server : URI.create(server + "/p/" + project);
-    }
-
+    /** The link to a project's pages. */
     LoginLink in(ProjectName project) {
-        return new LoginLink(pagesOf(server, project), code);
+        return project.isDefault() ? this : new LoginLink(URI.create(server + "/p/" + project), code);
     }
 
     String url() {

@@ -17,7 +17,9 @@ public final class ProgramServer implements EmbeddedServer {
         LoggerFactory.getLogger(ProgramServer.class)
                 .warn(
                         "The dashboard of this program is at {}",
-                        LoginLink.pagesOf(server.uri(), RunStorage.of(session).project()));
+                        new LoginLink(server.uri(), server.viewerCode())
+                                .in(RunStorage.of(session).project())
+                                .url());
         return server::close;
     }
 }

@@ -29,7 +29,7 @@ import javax.net.ssl.SSLContext;
  * Main class of the server that a control node starts. It finds its node in the environment, like a submitted program,
  * and ends with its standard input.
  *
- * <p>Arguments: {@code --socket PATH [--require-token] [--allow-origin ORIGIN]… [--tls CA CERTIFICATE KEY]
+ * <p>Arguments: {@code --socket PATH [--allow-origin ORIGIN]… [--tls CA CERTIFICATE KEY]
  * [--otlp URL INTERVAL NODE] [--public-url URL] [--login SETTINGS]}.
  */
 public final class ServerMain {
@@ -76,7 +76,6 @@ public final class ServerMain {
         return new ServerSettings(
                 UnixDomainSocketAddress.of(socket(arguments)),
                 tls(arguments),
-                arguments.contains("--require-token"),
                 origins,
                 Optional.empty(),
                 value(arguments, "--public-url").map(URI::create),

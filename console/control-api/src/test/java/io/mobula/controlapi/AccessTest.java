@@ -35,30 +35,26 @@ class AccessTest {
     @TempDir
     static Path folder;
 
-    /** Lets callers read without a token. */
-    private static ApiFixture open;
+    private static ApiFixture api;
 
-    /** Needs a token for everything. */
-    private static ControlApi strict;
+    /** As on another control node. */
+    private static ControlApi second;
 
     @BeforeAll
     static void start() throws IOException {
-        open = ApiFixture.embedded(folder);
-        strict = new ControlApi(
-                new EmbeddedBackend(open.session()),
-                open.token(),
-                ServerSettings.loopback(0).withTokenNeeded());
+        api = ApiFixture.embedded(folder);
+        second = new ControlApi(new EmbeddedBackend(api.session()), api.token(), ServerSettings.loopback(0));
     }
 
     @AfterAll
     static void stop() {
-        strict.close();
-        open.close();
+        second.close();
+        api.close();
     }
 
     @Test
     void everyOperationHasAHandlerAndEveryHandlerAnOperation() {
-        assertEquals(new TreeSet<>(OPERATIONS.stream().map(Operation::id).toList()), new TreeSet<>(open.handled()));
+        assertEquals(new TreeSet<>(OPERATIONS.stream().map(Operation::id).toList()), new TreeSet<>(api.handled()));
     }
 
     @Test
@@ -71,7 +67,7 @@ class AccessTest {
                         .toList());
         assertEquals(
                 "3.1.0",
-                onStrict(open.anonymous())
+                onSecond(api.anonymous())
                         .get("/api/v1/openapi.json")
                         .ok()
                         .get("openapi")
@@ -92,17 +88,14 @@ class AccessTest {
     @Test
     void everyOperationRefusesCallersBelowItsRole() throws IOException {
         // A server of its own, because refused calls use up a server's ration of audit entries.
-        try (var server = new ControlApi(
-                new EmbeddedBackend(open.session()),
-                open.token(),
-                ServerSettings.loopback(0).withTokenNeeded())) {
+        try (var server = new ControlApi(new EmbeddedBackend(api.session()), api.token(), ServerSettings.loopback(0))) {
             for (Operation operation : OPERATIONS) {
                 if (operation.role().isEmpty()) continue;
                 String path = operation.path().replaceAll("\\{[^}]*}", "x");
                 Answer without = new Client(server.uri(), Map.of()).send(operation.method(), path, Optional.empty());
                 assertEquals("401 TOKEN_NEEDED", without.problem(), operation.id());
                 if (operation.role().get() == Role.VIEWER) continue;
-                Client below = open.as(operation.role().get() == Role.ADMIN ? Role.RUNNER : Role.VIEWER);
+                Client below = api.as(operation.role().get() == Role.ADMIN ? Role.RUNNER : Role.VIEWER);
                 Answer low = new Client(server.uri(), below.headers()).send(operation.method(), path, Optional.empty());
                 assertEquals("403 ROLE_TOO_LOW", low.problem(), operation.id());
             }
@@ -110,78 +103,75 @@ class AccessTest {
     }
 
     @Test
-    void onLoopbackACallerWithoutATokenMayOnlyRead() {
+    void aCallerWithoutATokenGetsNothingOnLoopback() {
+        assertEquals("401 TOKEN_NEEDED", api.anonymous().get("/api/v1/audit").problem());
+        assertEquals("401 TOKEN_NEEDED", api.anonymous().get(TOKENS).problem());
         assertEquals(
-                "{\"user\":\"anonymous\",\"project\":\"default\",\"role\":\"viewer\",\"clusterRole\":\"viewer\",\"projects\":{},\"person\":false,\"loggedIn\":false,\"tokenNeeded\":false,\"embedded\":true}",
-                open.anonymous().get(SESSION).text());
-        assertEquals(200, open.anonymous().get("/api/v1/audit").status());
-        assertEquals("401 TOKEN_NEEDED", open.anonymous().get(TOKENS).problem());
-        assertEquals(
-                "401 TOKEN_NEEDED", open.anonymous().post("/api/v1/login-codes").problem());
+                "401 TOKEN_NEEDED", api.anonymous().post("/api/v1/login-codes").problem());
         assertEquals(
                 "401 TOKEN_INVALID",
-                open.withToken("mobula_wrong").get("/api/v1/audit").problem());
+                api.withToken("mobula_wrong").get("/api/v1/audit").problem());
         assertEquals(
                 "{\"project\":\"default\",\"projects\":{},\"person\":false,\"loggedIn\":false,\"tokenNeeded\":true,\"embedded\":true}",
-                onStrict(open.anonymous()).get(SESSION).text());
+                onSecond(api.anonymous()).get(SESSION).text());
     }
 
     @Test
     void aNewTokenWorksOnEveryServerUntilItIsRevokedAndIsNotStored() throws IOException {
         String token = create("ci", Role.RUNNER);
 
-        assertEquals("ci", user(onStrict(open.withToken(token))));
+        assertEquals("ci", user(onSecond(api.withToken(token))));
         assertEquals(
                 "409 CONFLICT",
-                open.post(TOKENS, Map.of("name", "ci", "role", "admin")).problem());
+                api.post(TOKENS, Map.of("name", "ci", "role", "admin")).problem());
         assertEquals(
                 "409 CONFLICT",
-                open.post(TOKENS, Map.of("name", "cluster", "role", "viewer")).problem());
-        assertFalse(open.get(TOKENS).text().contains(token));
+                api.post(TOKENS, Map.of("name", "cluster", "role", "viewer")).problem());
+        assertFalse(api.get(TOKENS).text().contains(token));
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(each -> each.toFile().length() > 0 && Files.isRegularFile(each))
                     .toList())
                 assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains(token), file::toString);
         }
 
-        assertEquals(204, open.delete(TOKENS + "/ci").status());
+        assertEquals(204, api.delete(TOKENS + "/ci").status());
         assertEquals(
-                "401 TOKEN_INVALID", open.withToken(token).get("/api/v1/audit").problem());
-        assertEquals("404 NOT_FOUND", open.delete(TOKENS + "/ci").problem());
+                "401 TOKEN_INVALID", api.withToken(token).get("/api/v1/audit").problem());
+        assertEquals("404 NOT_FOUND", api.delete(TOKENS + "/ci").problem());
     }
 
     @Test
     void aLoginWorksOnEveryServerAndEndsWithTheLogout() {
-        Answer login = open.anonymous().post(SESSION, Map.of("token", open.token()));
+        Answer login = api.anonymous().post(SESSION, Map.of("token", api.token()));
         String header = login.header("Set-Cookie").orElseThrow();
         Client browser = browser(login);
 
         assertTrue(header.endsWith("; Path=/; Max-Age=43200; HttpOnly; SameSite=Strict"), header);
-        assertFalse(header.contains(open.token()));
-        assertEquals("cluster", user(onStrict(browser)));
+        assertFalse(header.contains(api.token()));
+        assertEquals("cluster", user(onSecond(browser)));
 
         assertEquals(
                 204,
                 browser.with("Sec-Fetch-Site", "same-origin").delete(SESSION).status());
-        assertEquals("anonymous", user(browser));
+        assertEquals("", user(browser));
     }
 
     @Test
     void aLoginEndsWithItsTokenEvenIfTheNameIsUsedAgain() {
-        Client browser = browser(open.anonymous().post(SESSION, Map.of("token", create("guest", Role.VIEWER))));
+        Client browser = browser(api.anonymous().post(SESSION, Map.of("token", create("guest", Role.VIEWER))));
         assertEquals("guest", user(browser));
 
-        open.delete(TOKENS + "/guest");
+        api.delete(TOKENS + "/guest");
         create("guest", Role.ADMIN);
 
-        assertEquals("anonymous", user(browser));
+        assertEquals("", user(browser));
     }
 
     @Test
     void aCookieChangesThingsOnlyFromTheDashboardsOwnPages() {
-        Client browser = browser(open.anonymous().post(SESSION, Map.of("token", open.token())));
+        Client browser = browser(api.anonymous().post(SESSION, Map.of("token", api.token())));
         String change = TOKENS + "/nobody";
-        Client own = browser.with("Origin", open.uri().toString());
+        Client own = browser.with("Origin", api.uri().toString());
 
         for (Client other : List.of(
                 browser,
@@ -195,7 +185,7 @@ class AccessTest {
 
     @Test
     void aTokenWithoutItsSchemeIsRefusedWithTheRemedy() {
-        var answer = open.anonymous().with("Authorization", "mobula_any").get(TOKENS);
+        var answer = api.anonymous().with("Authorization", "mobula_any").get(TOKENS);
 
         assertEquals("401 TOKEN_INVALID", answer.problem());
         assertTrue(answer.text().contains("Authorization: Bearer TOKEN"), answer.text());
@@ -203,7 +193,7 @@ class AccessTest {
 
     @Test
     void theRouteOfAnOperationWithASlashAtItsEndIsNotAPage() {
-        var answer = open.anonymous().get("/metrics/");
+        var answer = api.anonymous().get("/metrics/");
 
         assertEquals("404 NOT_FOUND", answer.problem());
         assertTrue(answer.text().contains("Leave out the slash"), answer.text());
@@ -211,29 +201,29 @@ class AccessTest {
 
     @Test
     void aLoginCodeWorksOnce() {
-        JsonNode code = open.as(Role.RUNNER).post("/api/v1/login-codes").ok().get("code");
+        JsonNode code = api.as(Role.RUNNER).post("/api/v1/login-codes").ok().get("code");
 
-        assertEquals("runner", user(browser(open.anonymous().post(SESSION, Map.of("code", code)))));
+        assertEquals("runner", user(browser(api.anonymous().post(SESSION, Map.of("code", code)))));
         assertEquals(
                 "401 TOKEN_INVALID",
-                open.anonymous().post(SESSION, Map.of("code", code)).problem());
+                api.anonymous().post(SESSION, Map.of("code", code)).problem());
     }
 
     @Test
     void theBrowserGetsItsLoginLinkInAPrivateFile(@TempDir Path home) throws IOException {
-        Path page = new LoginLink(open.uri(), "abc").writeRedirect(home.resolve("new"));
+        Path page = new LoginLink(api.uri(), "abc").writeRedirect(home.resolve("new"));
 
-        assertTrue(Files.readString(page).contains(open.uri() + "/#login=abc"));
+        assertTrue(Files.readString(page).contains(api.uri() + "/#login=abc"));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(page)));
     }
 
     @Test
     void theAuditLogNamesWhoTriedWhatFromWhereAndHidesAdminsEntriesFromOthers() {
         create("audited", Role.VIEWER);
-        open.as(Role.RUNNER).delete(TOKENS + "/audited");
+        api.as(Role.RUNNER).delete(TOKENS + "/audited");
         String query = "/api/v1/audit?subject=audited";
 
-        List<String> entries = open.get(query)
+        List<String> entries = api.get(query)
                 .ok()
                 .get("items")
                 .valueStream()
@@ -245,23 +235,23 @@ class AccessTest {
                 .toList();
 
         assertEquals(List.of("runner revokeToken 127.0.0.1 403", "cluster createToken 127.0.0.1 201"), entries);
-        assertEquals(1, open.get(query + "&user=runner").ok().get("total").asInt());
-        assertEquals(0, open.as(Role.RUNNER).get(query).ok().get("total").asInt());
+        assertEquals(1, api.get(query + "&user=runner").ok().get("total").asInt());
+        assertEquals(0, api.as(Role.RUNNER).get(query).ok().get("total").asInt());
     }
 
     private static String create(String name, Role role) {
-        return open.post(TOKENS, Map.of("name", name, "role", role))
+        return api.post(TOKENS, Map.of("name", name, "role", role))
                 .ok()
                 .get("token")
                 .asString();
     }
 
-    private static Client onStrict(Client client) {
-        return new Client(strict.uri(), client.headers());
+    private static Client onSecond(Client client) {
+        return new Client(second.uri(), client.headers());
     }
 
     private static Client browser(Answer login) {
-        return open.anonymous()
+        return api.anonymous()
                 .with("Cookie", login.header("Set-Cookie").orElseThrow().replaceFirst(";.*", ""));
     }
 

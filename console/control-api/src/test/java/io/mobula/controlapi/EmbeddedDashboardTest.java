@@ -29,11 +29,23 @@ class EmbeddedDashboardTest {
         ConnectOptions options = ConnectOptions.embedded().withDirectory(folder).withToken("mine");
         try (var taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
                 var _ = withDashboard(options, taken.getLocalPort())) {
-            var address = (URI) log.list.getFirst().getArgumentArray()[0];
+            var link = URI.create((String) log.list.getFirst().getArgumentArray()[0]);
+            var address = URI.create("http://" + link.getAuthority());
             var client = new Client(address, Map.of("Authorization", "Bearer mine"));
 
             assertNotEquals(taken.getLocalPort(), address.getPort());
             assertEquals("admin", client.get("/api/v1/session").ok().get("role").asString());
+
+            var stranger = new Client(address, Map.of());
+            assertEquals("401 TOKEN_NEEDED", stranger.get("/api/v1/runs").problem());
+            for (int browser = 0; browser < 2; browser++) {
+                var login = stranger.post(
+                        "/api/v1/session", Map.of("code", link.getFragment().substring("login=".length())));
+                String cookie = login.header("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
+                assertEquals("viewer", login.ok().get("role").asString());
+                assertEquals(
+                        200, stranger.with("Cookie", cookie).get("/api/v1/runs").status());
+            }
         } finally {
             logger.detachAppender(log);
         }

@@ -125,7 +125,6 @@ final class NodeApi implements AutoCloseable {
     private ProcessBuilder command(Path socket) {
         var command = new ArrayList<>(ExecutorCommand.here(setup.config()).forServer(SERVER_MAIN, config.heapBytes()));
         command.addAll(List.of("--socket", socket.toString()));
-        if (config.tokenNeeded()) command.add("--require-token");
         for (String origin : config.allowedOrigins()) command.addAll(List.of("--allow-origin", origin));
         if (config.tls()) {
             TlsConfig.Files files = setup.config().tls().files().orElseThrow();

@@ -21,12 +21,10 @@ public final class AccessOperations implements Operations {
     /**
      * Facts about the server.
      *
-     * @param tokenNeeded whether reading needs a token too
      * @param sharedOperations the operations whose audit entries every viewer may read
      * @param projectOperations the operations that work within a project
      */
-    public record Server(
-            boolean tokenNeeded, boolean embedded, Set<String> sharedOperations, Set<String> projectOperations) {}
+    public record Server(boolean embedded, Set<String> sharedOperations, Set<String> projectOperations) {}
 
     record Session(
             Optional<String> user,
@@ -76,8 +74,8 @@ public final class AccessOperations implements Operations {
                 grants.projects(),
                 authenticator.people().map(People::publicUrl),
                 caller.filter(Caller::isPerson).isPresent(),
-                caller.filter(Caller::isLoggedIn).isPresent(),
-                server.tokenNeeded,
+                caller.isPresent(),
+                true,
                 server.embedded));
     }
 

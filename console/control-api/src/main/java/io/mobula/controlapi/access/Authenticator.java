@@ -4,6 +4,8 @@ import io.mobula.access.NamedToken;
 import io.mobula.config.LoginConfig;
 import io.mobula.controlapi.access.TokenCache.Copy;
 import io.mobula.controlapi.operation.ApiException;
+import io.mobula.credential.Grants;
+import io.mobula.credential.Role;
 import io.mobula.credential.TokenFilter;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +35,9 @@ public final class Authenticator {
     private final TokenCache cache;
     private final InstantSource clock;
     private final Optional<People> people;
+
+    private final String viewerCode = Digests.newSecret();
+    private final Caller viewer = new Caller(Caller.ANONYMOUS, Grants.everywhere(Role.VIEWER), Digests.newSecret());
 
     /** By the hash of the code, oldest first. Guarded by itself. */
     private final SequencedMap<String, IssuedCode> codes = new LinkedHashMap<>();
@@ -88,8 +93,14 @@ public final class Authenticator {
         return ofTokenId(login.get().tokenId());
     }
 
-    /** Uses the code up. Empty if it is unknown, used or expired. */
+    /** A code that works as long as this server runs. It is printed among a program's output, so it only lets its holder read. */
+    public String viewerCode() {
+        return viewerCode;
+    }
+
+    /** Uses a one-time code up. Empty if it is unknown, used or expired. */
     Optional<Caller> ofCode(String code) throws InterruptedException {
+        if (Digests.same(code, viewerCode)) return Optional.of(viewer);
         IssuedCode issued;
         synchronized (codes) {
             issued = codes.remove(Digests.hash(code));
@@ -127,6 +138,7 @@ public final class Authenticator {
 
     private Optional<Caller> ofTokenId(String id) throws InterruptedException {
         if (id.equals(Caller.CLUSTER.tokenId())) return Optional.of(Caller.CLUSTER);
+        if (id.equals(viewer.tokenId())) return Optional.of(viewer);
         if (id.startsWith(People.ID_PREFIX)) return people.flatMap(known -> known.ofId(id));
         return findNamed(stored -> stored.id().equals(id));
     }

@@ -10,8 +10,8 @@ import io.mobula.credential.Role;
  *     is used again. For a person, it holds the name and the groups
  */
 public record Caller(String user, Grants grants, String tokenId) {
-    /** A caller without a token, where the server allows one. */
-    public static final Caller ANONYMOUS = new Caller("anonymous", Grants.everywhere(Role.VIEWER), "");
+    /** The name of a caller who has shown no token. */
+    public static final String ANONYMOUS = "anonymous";
 
     /** The holder of the cluster's token. */
     public static final Caller CLUSTER = new Caller("cluster", Grants.everywhere(Role.ADMIN), "cluster");
@@ -19,9 +19,5 @@ public record Caller(String user, Grants grants, String tokenId) {
     /** Whether the caller has logged in with the provider. */
     boolean isPerson() {
         return tokenId.startsWith(People.ID_PREFIX);
-    }
-
-    public boolean isLoggedIn() {
-        return !equals(ANONYMOUS);
     }
 }

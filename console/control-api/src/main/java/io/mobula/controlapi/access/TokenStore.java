@@ -44,7 +44,7 @@ public final class TokenStore {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}"))
             throw ApiException.badRequest(
                     "The name of a token must have 1 to 64 letters, digits, '.', '_', '@' or '-', and begin with a letter or digit.");
-        if (name.equals(Caller.CLUSTER.user()) || name.equals(Caller.ANONYMOUS.user()))
+        if (name.equals(Caller.CLUSTER.user()) || name.equals(Caller.ANONYMOUS))
             throw ApiException.conflict("The name " + name + " is reserved. Choose another name.");
         if (list().size() >= MOST_TOKENS)
             throw ApiException.conflict("The limit of " + MOST_TOKENS + " tokens is reached. Revoke unused ones.");

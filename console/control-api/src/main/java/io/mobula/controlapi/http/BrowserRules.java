@@ -2,7 +2,6 @@ package io.mobula.controlapi.http;
 
 import io.mobula.controlapi.operation.ApiException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,10 +11,9 @@ import java.util.Optional;
  * <p>Source: the OWASP cheat sheets on cross-site request forgery (Fetch Metadata, with Origin as fallback), HTTP
  * headers and REST security.
  *
- * @param tokenNeeded whether reading needs a token too
  * @param allowedOrigins other sites whose pages may call the API with a token
  */
-record BrowserRules(boolean tokenNeeded, List<String> allowedOrigins) {
+record BrowserRules(List<String> allowedOrigins) {
     /** The headers of every answer. Strict-Transport-Security is missing, because it would affect all ports of the host. */
     static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
@@ -47,16 +45,6 @@ record BrowserRules(boolean tokenNeeded, List<String> allowedOrigins) {
         boolean isBrowser() {
             return origin.isPresent() || fetchSite.isPresent();
         }
-    }
-
-    /** Prevents DNS rebinding: a site that points its own name at the loopback address could otherwise read without a token. */
-    void checkHost(Source source) {
-        String name = source.host.toLowerCase(Locale.ROOT).replaceFirst(":[0-9]+$", "");
-        if (tokenNeeded || name.matches("localhost|\\[::1]|127(\\.[0-9]{1,3}){3}")) return;
-        throw new ApiException(
-                403,
-                "HOST_REFUSED",
-                "This server lets callers read without a token, so it answers only as localhost or a loopback address. To put it behind a proxy, set api.require-token = always.");
     }
 
     /** Refuses a change or a WebSocket that a page of another site has asked for. */

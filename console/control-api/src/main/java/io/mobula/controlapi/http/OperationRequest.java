@@ -84,7 +84,7 @@ final class OperationRequest implements LoginRequest {
 
     Auditor.Call endedWith(int status) {
         return new Auditor.Call(
-                caller.orElse(Caller.ANONYMOUS).user(),
+                caller.map(Caller::user).orElse(Caller.ANONYMOUS),
                 role(),
                 Optional.of(project()).filter(_ -> operation.scope() == Scope.PROJECT),
                 operation.id(),

@@ -49,9 +49,7 @@ final class OperationRunner {
         var request = new OperationRequest(
                 exchange, operation, path, cookie, RequestValidator.project(projectInPath, exchange.rawQuery()));
         request.setCaller(caller);
-        Semaphore places = caller.filter(Caller::isLoggedIn)
-                .map(_ -> ofRoles.get(request.role()))
-                .orElse(anonymous);
+        Semaphore places = caller.map(_ -> ofRoles.get(request.role())).orElse(anonymous);
         if (!places.tryAcquire())
             throw ApiException.unavailable(
                     "The server is busy with " + MOST_CONCURRENT_REQUESTS + " requests. Try again in a moment.");
@@ -66,7 +64,7 @@ final class OperationRunner {
         }
     }
 
-    /** Empty if the caller may do nothing. A wrong token never counts as no token. */
+    /** Empty without a valid token or login. With a wrong token, the cookie does not count. */
     private Optional<Caller> identify(Credentials credentials) throws InterruptedException {
         Optional<String> header = credentials.authorization;
         if (header.isPresent())
@@ -75,8 +73,7 @@ final class OperationRunner {
                             .ofToken(header.get().substring(BEARER.length()).strip())
                     : Optional.empty();
         Optional<String> sent = credentials.cookie;
-        Optional<Caller> login = sent.isPresent() ? api.authenticator().ofCookie(sent.get()) : Optional.empty();
-        return login.isPresent() || rules.tokenNeeded() ? login : Optional.of(Caller.ANONYMOUS);
+        return sent.isPresent() ? api.authenticator().ofCookie(sent.get()) : Optional.empty();
     }
 
     private static boolean isBearer(String authorization) {
@@ -103,7 +100,7 @@ final class OperationRunner {
     private void authorize(Exchange exchange, Operation operation, OperationRequest request) {
         Optional<Caller> caller = request.caller();
         boolean hasToken = exchange.header("Authorization").isPresent();
-        boolean isLoggedIn = caller.filter(Caller::isLoggedIn).isPresent();
+        boolean isLoggedIn = caller.isPresent();
         // Browsers let any page open a WebSocket, and read from it.
         if (!operation.method().equals("GET")
                 || exchange.header("Upgrade").orElse("").equalsIgnoreCase("websocket")) {

@@ -35,7 +35,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
 
     RequestHandler(ServerSettings settings, Api api, WebSockets webSockets) {
         router = new Router(api.document().operations());
-        rules = new BrowserRules(settings.tokenNeeded(), settings.allowedOrigins());
+        rules = new BrowserRules(settings.allowedOrigins());
         operations = new OperationRunner(
                 api, rules, new LoginCookie(api.authenticator().cookieName(), settings), webSockets);
         files = new StaticFiles(settings);
@@ -64,7 +64,6 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
             addCommonHeaders(exchange);
             if (draining)
                 throw ApiException.unavailable("The server is stopping. Try again, or ask another control node.");
-            rules.checkHost(exchange.source());
             route(exchange);
         } catch (Throwable failure) {
             Problem problem = Problem.of(failure);

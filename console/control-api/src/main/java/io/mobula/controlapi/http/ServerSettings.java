@@ -14,7 +14,6 @@ import javax.net.ssl.SSLContext;
  * Settings of the HTTP server.
  *
  * @param address a TCP address, or a Unix socket on which each connection begins with a PROXY header
- * @param tokenNeeded whether reading needs a token too
  * @param allowedOrigins other sites whose pages may call the API with a token
  * @param staticFolder a folder that replaces the dashboard in the jar
  * @param publicUrl the address that browsers use, without a final slash
@@ -22,18 +21,16 @@ import javax.net.ssl.SSLContext;
 public record ServerSettings(
         SocketAddress address,
         Optional<SSLContext> tls,
-        boolean tokenNeeded,
         List<String> allowedOrigins,
         Optional<Path> staticFolder,
         Optional<URI> publicUrl,
         Optional<LoginConfig> login) {
 
-    /** Plain HTTP on the loopback address, where reading needs no token. Port 0 is any free port. */
+    /** Plain HTTP on the loopback address. Port 0 is any free port. */
     public static ServerSettings loopback(int port) {
         return new ServerSettings(
                 new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port),
                 Optional.empty(),
-                false,
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
@@ -41,11 +38,7 @@ public record ServerSettings(
     }
 
     public ServerSettings withStaticFolder(Optional<Path> folder) {
-        return new ServerSettings(address, tls, tokenNeeded, allowedOrigins, folder, publicUrl, login);
-    }
-
-    public ServerSettings withTokenNeeded() {
-        return new ServerSettings(address, tls, true, allowedOrigins, staticFolder, publicUrl, login);
+        return new ServerSettings(address, tls, allowedOrigins, folder, publicUrl, login);
     }
 
     /** The path below which a proxy serves this server, to put before the server's own paths. */

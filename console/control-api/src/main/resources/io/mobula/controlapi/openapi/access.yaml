@@ -181,7 +181,7 @@ components:
       type: object
       required: [project, person, loggedIn, tokenNeeded, embedded]
       properties:
-        user: { type: string, description: "The name of the token; `cluster` for the cluster's token, `anonymous` for none. Absent if the caller may do nothing." }
+        user: { type: string, description: "The name of the token; `cluster` for the cluster's token, `anonymous` after the link of an embedded program. Absent if the caller may do nothing." }
         role: { $ref: "common.yaml#/components/schemas/Role" }
         project: { type: string, description: "The project of the request, in which the caller has `role`." }
         clusterRole: { $ref: "common.yaml#/components/schemas/Role" }
@@ -189,7 +189,7 @@ components:
         loginUrl: { type: string, description: The address at which people log in with OpenID Connect. Absent without a provider. }
         person: { type: boolean, description: Whether the caller has logged in that way. }
         loggedIn: { type: boolean, description: Whether the caller has sent a valid token or cookie. }
-        tokenNeeded: { type: boolean, description: "Whether reading needs a token too. If not, a caller without one is a viewer." }
+        tokenNeeded: { type: boolean, description: "Always true: all data needs a token or a login." }
         embedded: { type: boolean, description: Whether the server has no cluster. Operations on nodes and jobs then fail with `NO_CLUSTER`. }
     Login:
       type: object

@@ -82,7 +82,6 @@ class ProviderLoginTest {
         return new ServerSettings(
                 ServerSettings.loopback(0).address(),
                 Optional.empty(),
-                true,
                 List.of(),
                 Optional.empty(),
                 Optional.of(url),

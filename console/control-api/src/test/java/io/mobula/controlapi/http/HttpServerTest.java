@@ -103,7 +103,6 @@ class HttpServerTest {
                 new ServerSettings(
                         ServerSettings.loopback(0).address(),
                         Optional.empty(),
-                        false,
                         List.of(FRIEND),
                         Optional.of(files),
                         Optional.empty(),
@@ -307,11 +306,9 @@ class HttpServerTest {
     }
 
     @Test
-    void withoutATokenOnlyLoopbackNamesAreAnswered() throws IOException {
-        for (String host : List.of("localhost:1", "127.0.0.1", "[::1]:7465"))
-            assertEquals("200", status("GET /api/things HTTP/1.1\r\nHost: " + host + "\r\n\r\n"), host);
-        for (String host : List.of("other.example", "127.0.0.1.other.example", "localhost.other.example:7465"))
-            assertEquals("403", status("GET /api/things HTTP/1.1\r\nHost: " + host + "\r\n\r\n"), host);
+    void withoutATokenNoNameOfTheHostGetsData() throws IOException {
+        for (String host : List.of("localhost:1", "127.0.0.1", "[::1]:7465", "other.example"))
+            assertEquals("401", status("GET /api/things HTTP/1.1\r\nHost: " + host + "\r\n\r\n"), host);
     }
 
     @Test
@@ -369,6 +366,7 @@ class HttpServerTest {
         };
         try (HttpClient http = HttpClient.newHttpClient()) {
             WebSocket socket = http.newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + TOKEN)
                     .buildAsync(URI.create("ws://" + server.uri().getAuthority() + CUSTOM), listener)
                     .join();
             assertTrue(pinged.completeOnTimeout(false, 2, TimeUnit.MINUTES).join());
@@ -386,12 +384,16 @@ class HttpServerTest {
         URI address = URI.create("ws://" + server.uri().getAuthority() + CUSTOM);
         try (HttpClient http = HttpClient.newHttpClient()) {
             var received = new Received();
-            WebSocket socket =
-                    http.newWebSocketBuilder().buildAsync(address, received).join();
+            WebSocket socket = http.newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + TOKEN)
+                    .buildAsync(address, received)
+                    .join();
             assertEquals("one two 1000", received.all.join());
             socket.abort();
 
-            var foreign = http.newWebSocketBuilder().header("Origin", "https://other.example");
+            var foreign = http.newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + TOKEN)
+                    .header("Origin", "https://other.example");
             var refused = assertThrows(
                     CompletionException.class,
                     () -> foreign.buildAsync(address, new Received()).join());
@@ -406,7 +408,10 @@ class HttpServerTest {
     }
 
     @Test
-    void callersWithoutATokenCannotOccupyTheWholeServer() throws Exception {
+    void viewersCannotOccupyTheWholeServer() throws Exception {
+        String viewer = "Bearer " + tokens.create("busy", Role.VIEWER, Caller.CLUSTER);
+        assertEquals(
+                200, anonymous.with("Authorization", viewer).get("/api/things").status());
         var arrived = new Semaphore(0);
         var release = new CountDownLatch(1);
         custom = _ -> {
@@ -417,11 +422,13 @@ class HttpServerTest {
         var waiting = new ArrayList<Socket>();
         try (HttpServer fresh = HttpServer.start(ServerSettings.loopback(0), api)) {
             for (int i = 0; i < OperationRunner.MOST_CONCURRENT_REQUESTS; i++) {
-                waiting.add(send(fresh, "GET " + CUSTOM + " HTTP/1.1\r\nHost: localhost\r\n\r\n"));
+                waiting.add(send(
+                        fresh,
+                        "GET " + CUSTOM + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + viewer + "\r\n\r\n"));
                 arrived.acquire();
             }
 
-            Answer refused = new Client(fresh.uri(), anonymous.headers()).get("/api/things");
+            Answer refused = new Client(fresh.uri(), Map.of("Authorization", viewer)).get("/api/things");
             assertEquals("503 UNAVAILABLE", refused.problem());
             assertEquals(Optional.of("1"), refused.header("Retry-After"));
             assertEquals(

@@ -61,8 +61,10 @@ class RayProcessIT {
         };
         try (var http = HttpClient.newHttpClient()) {
             var address = URI.create("ws://" + api.uri().getAuthority() + "/api/jobs/" + id + "/logs/tail");
-            WebSocket socket =
-                    http.newWebSocketBuilder().buildAsync(address, listener).join();
+            WebSocket socket = http.newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + api.token())
+                    .buildAsync(address, listener)
+                    .join();
             try {
                 return closed.get(2, TimeUnit.MINUTES);
             } finally {

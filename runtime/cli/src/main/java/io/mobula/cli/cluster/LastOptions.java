@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /**
  * The {@code --cpus} and {@code --set} of a cluster's last start, which the next start keeps. One that forgot them could
- * drop a protection, such as {@code api.require-token}.
+ * drop a protection, such as {@code tls.mode}.
  *
  * <p>The file of the settings has a line {@code KEY=VALUE} for each. A line has only the key if the value may hold a
  * password, or if an earlier release has written it.

@@ -72,7 +72,6 @@ record NodeSettings(ClusterFolder folder, List<String> overrides) {
                 "node.cpus=" + config.node().cpus(),
                 "node.memory=" + config.node().memoryBytes(),
                 "store.memory=" + config.store().memoryBytes(),
-                "api.require-token=always",
                 "control.nodes=[\"" + control + "\"]"));
         if (node.equals(control.name()))
             settings.addAll(List.of(

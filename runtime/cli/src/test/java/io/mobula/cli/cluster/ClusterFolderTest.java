@@ -79,12 +79,9 @@ class ClusterFolderTest {
     void aStartKeepsTheOptionsOfTheLastOneUnlessItGivesOrUnsetsThem() {
         var last = new LastOptions(new ClusterFolder(dir));
         assertEquals(List.of(), last.keptSettings(List.of(), List.of()));
-        last.save(
-                OptionalDouble.of(1.5),
-                List.of("mobula.api.require-token = always", "api.port=7000", "node.port=7001"));
-        assertEquals(
-                List.of("mobula.api.require-token = always"), last.keptSettings(List.of("api.port=7002"), List.of()));
-        assertEquals(List.of("api.port=7000"), last.keptSettings(List.of(), List.of("api.require-token")));
+        last.save(OptionalDouble.of(1.5), List.of("mobula.api.tls = off", "api.port=7000", "node.port=7001"));
+        assertEquals(List.of("mobula.api.tls = off"), last.keptSettings(List.of("api.port=7002"), List.of()));
+        assertEquals(List.of("api.port=7000"), last.keptSettings(List.of(), List.of("api.tls")));
         assertEquals(OptionalDouble.of(1.5), last.keptCpus(List.of()));
         assertEquals(OptionalDouble.empty(), last.keptCpus(List.of("cpus")));
         assertEquals(Optional.empty(), last.warning(List.of(), List.of()));
