@@ -84,7 +84,7 @@ final class GraphBuilder {
                 graph.producers,
                 List.copyOf(graph.signals),
                 graph.fileSteps.byPath(),
-                graph.approvals.contains(root.result()));
+                graph.approvals.isAnswer(root.result()));
     }
 
     static GraphBuilder current() {
@@ -143,9 +143,9 @@ final class GraphBuilder {
         var options = NodeOptions.plain(DERIVED + levels.getFirst().nodes().size());
         facts.derived(id(options.name()), recipe, reads);
         List<String> ids = reads.stream().map(this::idOf).toList();
-        var _ = approvals.addNode(id(options.name()), options, ids, List.of(), List.of());
+        approvals.addValue(id(options.name()), options, new Approvals.Uses(List.of(), ids, List.of(), List.of()));
         var dependencies = new Dependencies(ids, Set.of(), Set.of());
-        return add(options, Optional.empty(), dependencies, List.of(), call -> Optional.of(action.apply(call)));
+        return add(options, Optional.empty(), dependencies, call -> Optional.of(action.apply(call)));
     }
 
     /**
@@ -165,11 +165,11 @@ final class GraphBuilder {
         var ids = new ArrayList<>(uses.stream().map(this::idOf).toList());
         List<String> after = options.after().stream().map(this::idOf).toList();
         links.addStep(id(options.name()), List.copyOf(ids), after, parts);
-        List<String> guards = approvals.addNode(id(options.name()), options, ids, after, parts);
+        addToApprovals(options, kind, reads, parts);
         ids.addAll(reads.size(), after); // runs have stored this order
         assets.addStep(id(options.name()), List.copyOf(ids), parts);
         var ofCases = new HashSet<String>();
-        if (fileSteps.isSwitch(id(options.name()))) {
+        if (fileSteps.is(id(options.name()), FileSteps.Role.SWITCH)) {
             ofCases.addAll(parts.getFirst().outer());
             ids.forEach(ofCases::remove);
         }
@@ -180,8 +180,26 @@ final class GraphBuilder {
                 options,
                 Optional.of(kind),
                 new Dependencies(ids, ofCases, awaited(options, kind, reads)),
-                guards,
                 appliesPolicies ? action : call -> call.within(options, action));
+    }
+
+    private void addToApprovals(NodeOptions options, Graph.Kind kind, List<Out<?>> reads, List<Subgraph> parts) {
+        String id = id(options.name());
+        var read = new ArrayList<String>();
+        var tested = new ArrayList<String>();
+        var switched = new ArrayList<String>();
+        List<String> ofBody = reads.stream().map(this::idOf).toList();
+        if (kind == Graph.Kind.BRANCH) switched.addAll(ofBody);
+        else if (fileSteps.is(id, FileSteps.Role.ASSERTION)) tested.addAll(ofBody);
+        else read.addAll(ofBody);
+        options.poolKey().ifPresent(key -> read.add(idOf(key)));
+        options.files().forEach(file -> read.add(idOf(file)));
+        options.when().ifPresent(condition -> UserBody.outs(condition).forEach(out -> tested.add(idOf(out))));
+        if (fileSteps.is(id, FileSteps.Role.SWITCH))
+            switched.add(parts.getFirst().nodes().getFirst().id());
+        var uses = new Approvals.Uses(options.after().stream().map(this::idOf).toList(), read, tested, switched);
+        if (fileSteps.is(id, FileSteps.Role.VALUE)) approvals.addValue(id, options, uses);
+        else approvals.addStep(id, options, uses);
     }
 
     /** The nodes in {@code after}, and those that only a condition or the pool key reads. */
@@ -201,10 +219,10 @@ final class GraphBuilder {
             NodeOptions options,
             Optional<Graph.Kind> kind,
             Dependencies dependencies,
-            List<String> guards,
             Function<NodeCall, Optional<Value>> action) {
         String id = id(options.name());
         if (visible.containsKey(id)) throw mistake("two steps are called '" + id + "'. Give each its own name");
+        Approvals guards = approvals; // the node must not keep this builder
         var steps = new LinkedHashSet<String>();
         var constants = new LinkedHashSet<String>();
         var sources = new LinkedHashSet<String>();
@@ -223,7 +241,8 @@ final class GraphBuilder {
                         constants,
                         dependencies.ofCases(),
                         dependencies.awaited(),
-                        (scope, ends) -> new NodeCall(scope, ends).execute(options, guards, action)));
+                        (scope, ends) -> new NodeCall(scope, ends)
+                                .execute(options, guards.findRefused(id, scope, ends), action)));
         visible.put(id, kind.isPresent() ? Set.of(id) : sources);
         kind.ifPresent(shape -> {
             drawing.add(new Graph.Node(id, shape, List.copyOf(sources)));

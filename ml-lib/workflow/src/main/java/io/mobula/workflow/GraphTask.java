@@ -132,8 +132,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
     /**
      * Waits for a signal, without using a CPU. With a {@link #timeout} the step fails if none comes.
      *
-     * <p>A wait for a {@code Boolean} is an approval. Unless the answer is true, the steps that come {@link #after} it and
-     * do not read it are skipped.
+     * <p>A wait for a {@code Boolean} is an approval. Unless the answer is true, the steps that come {@link #after} it or
+     * read it are skipped. To run a step after a refusal, test the answer in its {@link #when}, or in a {@link #branch}.
      */
     public <P> Out<P> signal(Signal<P> signal) {
         var wait = new SignalWait<>(signal, Optional.empty());

@@ -17,7 +17,6 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Value;
-import io.mobula.workflow.graph.Approvals;
 import io.mobula.workflow.graph.FileSteps;
 import io.mobula.workflow.graph.GraphExecution;
 import io.mobula.workflow.graph.NodeEnd;
@@ -36,14 +35,14 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
     /**
      * Runs the action of a node with its pool key and files. Empty if the node's condition is false.
      *
-     * @param approvals the node is also skipped if one of them was refused
+     * @param refused an approval that guards the node, and was not given
      */
-    Optional<Value> execute(NodeOptions options, List<String> approvals, Function<NodeCall, Optional<Value>> action) {
-        for (String approval : approvals) {
+    Optional<Value> execute(NodeOptions options, Optional<String> refused, Function<NodeCall, Optional<Value>> action) {
+        if (refused.isPresent()) {
             String path = StepPaths.child(scope.path(), options.name());
             // An earlier release has started such a step after a refusal too.
-            if (Approvals.isRefused(scope, ends.apply(approval)) && !LocalSteps.hasBegun(scope, path)) {
-                LocalSteps.skip(scope, path, approval + " was not approved");
+            if (!LocalSteps.hasBegun(scope, path)) {
+                LocalSteps.skip(scope, path, refused.get() + " was not approved");
                 return Optional.empty();
             }
         }

@@ -11,6 +11,7 @@ import io.mobula.workflow.file.body.RecipeTask;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.PartitionSources;
 import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.graph.FileSteps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ record Outs(Wiring w, Optional<Outs> outer, Map<String, Out<?>> own, List<Out<?>
 
     /** A task that only evaluates the expressions of a loop or a switch. */
     GraphTask decision(String name) {
+        FileSteps.noteRole(name, FileSteps.Role.VALUE);
         return w.task(name).cpus(0).retry(Retry.none());
     }
 

@@ -156,7 +156,12 @@ record StepReader(FileContext file, VisibleNames names) {
     /** @param place where a mistake in a constant body is reported */
     static Step task(StepOptions options, YamlNode place, Recipe recipe, Shape ofBody) {
         Shape shape = options.assets().check().isPresent() ? Shape.BOOLEAN : ofBody;
-        if (!recipe.isConstant()) return new Step(shape, outs -> options.run(outs, outs.body(recipe)));
+        if (!recipe.isConstant())
+            return new Step(shape, outs -> {
+                if (recipe instanceof ValueRecipe) FileSteps.noteRole(options.name(), FileSteps.Role.VALUE);
+                if (recipe instanceof AssertRecipe) FileSteps.noteRole(options.name(), FileSteps.Role.ASSERTION);
+                return options.run(outs, outs.body(recipe));
+            });
         var body = place.checked(() -> recipe.body(Sources.NONE));
         return new Step(shape, outs -> options.run(outs, body));
     }

@@ -44,7 +44,7 @@ record SwitchReader(FileContext file, ValueReader values) {
                 value, cases.stream().flatMap(one -> one.key().stream()).toList(), node.has("default"));
         return new Step(
                 cases.stream().map(one -> one.steps().shape()).reduce(Shape::or).orElse(Shape.ANY), outs -> {
-                    FileSteps.noteSwitch(options.name());
+                    FileSteps.noteRole(options.name(), FileSteps.Role.SWITCH);
                     return options.apply(outs.w().block(options.name()), outs)
                             .run(() -> GroupReader.untyped(wire(outs.inner(), choice, cases)));
                 });

@@ -147,7 +147,7 @@ class FileRunsTest extends RunningFileTests {
     }
 
     @Test
-    void aStepThatOnlyComesAfterAnApprovalRunsOnlyIfThatIsGiven() {
+    void aStepThatComesAfterAnApprovalRunsOnlyIfThatIsGiven() {
         for (boolean answer : List.of(true, false)) {
             Run<Object> run = start("""
                     name: job
@@ -170,6 +170,56 @@ class FileRunsTest extends RunningFileTests {
             run.retryFrom("end");
             assertEquals(answer ? "12040" : "00045", run.result(LIMIT));
         }
+    }
+
+    @Test
+    void aStepThatReadsAnApprovalNeedsItUnlessAConditionOnTheAnswerChoosesTheStep() {
+        for (boolean answer : List.of(true, false)) {
+            Run<Object> run = start("""
+                    name: job
+                    steps:
+                      ok: {signal: {type: boolean}}
+                      review: {steps: {inner: {signal: {type: boolean}}}, result: "${{ steps.inner ?? false }}"}
+                      verdict: {value: "${{ steps.ok }}"}
+                      reader: {command: &say [echo, "${{ steps.ok }}"]}
+                      later: {after: ok, command: *say}
+                      indirect: {command: [echo, "${{ steps.verdict }}"]}
+                      reviewed: {after: review, command: [echo]}
+                      audit: {join: all-done, command: *say}
+                      audited: {after: ok, when: "${{ steps.audit != '' }}", command: [echo]}
+                      sorry: {when: "${{ not steps.ok }}", steps: {tell: {command: *say}}}
+                      close: {after: sorry, command: *say}
+                      either: {after: [ok, sorry], join: none-failed, command: [echo]}
+                      choice:
+                        after: ok
+                        switch: ${{ steps.ok }}
+                        cases: {true: {yes: {command: *say}}}
+                        default: {no: {command: *say}}
+                      chosen: {after: [ok, choice], command: [echo]}
+                      work: {steps: {nothing: {value: 1}}, finally: {clean: {command: *say}}}
+                    """, Map.of());
+            for (String name : List.of("ok", "inner")) run.send(Signal.of(name, Boolean.class), answer);
+            var _ = run.result(LIMIT);
+            List<String> ran = run.steps().stream()
+                    .filter(step -> step.state() == StepStatus.State.SUCCEEDED)
+                    .map(step -> step.path().substring(step.path().lastIndexOf('/') + 1))
+                    .toList();
+            assertTrue(ran.containsAll(List.of("audit", "clean")), ran::toString);
+            for (String step : List.of("reader", "later", "indirect", "reviewed", "audited", "either", "yes", "chosen"))
+                assertEquals(answer, ran.contains(step), step);
+            for (String step : List.of("tell", "close", "no")) assertEquals(!answer, ran.contains(step), step);
+        }
+    }
+
+    @Test
+    void anAssertionOfARefusedApprovalFailsTheRun() {
+        Run<Object> run = start("""
+                name: job
+                steps:
+                  ok: {signal: {type: boolean, at-most: 1ms}}
+                  needed: {after: ok, assert: "${{ steps.ok ?? false }}", message: Nobody has approved}
+                """, Map.of());
+        assertContains("Nobody has approved", failure(run));
     }
 
     @Test

@@ -4,12 +4,10 @@ import io.mobula.api.Task;
 import io.mobula.run.log.FileStep;
 import io.mobula.run.log.StepPaths;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +20,23 @@ public final class FileSteps {
         Optional<String> refusal(List<@Nullable Object> items);
     }
 
+    /** The steps of a file that only evaluate its expressions. */
+    public enum Role {
+        /** A task that computes a value. */
+        VALUE,
+        /** A task that fails unless its condition holds. */
+        ASSERTION,
+        /** A block whose first task chooses a case. Each case judges the outer steps that it reads. */
+        SWITCH
+    }
+
     private static final ScopedValue<FileSteps> CURRENT = ScopedValue.newInstance();
 
     private final UnaryOperator<String> pathOf;
     private final Map<String, FileStep> byPath = new LinkedHashMap<>();
     private final Map<String, Task<?>> executed = new HashMap<>();
     private final Map<String, ItemCheck> itemChecks = new HashMap<>();
-    private final Set<String> switches = new HashSet<>();
+    private final Map<String, Role> roles = new HashMap<>();
 
     /** @param pathOf gives the path that a step with this name gets at the present point of the wiring */
     public FileSteps(UnaryOperator<String> pathOf) {
@@ -68,14 +76,14 @@ public final class FileSteps {
         return Optional.ofNullable(itemChecks.get(path));
     }
 
-    /** Marks the block that is wired next as a switch, whose cases each judge the outer steps that they read. */
-    public static void noteSwitch(String name) {
+    /** Gives a role to the step that is wired next. */
+    public static void noteRole(String name, Role role) {
         FileSteps steps = CURRENT.get();
-        steps.switches.add(steps.pathOf.apply(name));
+        steps.roles.put(steps.pathOf.apply(name), role);
     }
 
-    public boolean isSwitch(String path) {
-        return switches.contains(path);
+    public boolean is(String path, Role role) {
+        return roles.get(path) == role;
     }
 
     /** Adds the steps of an inner workflow, which runs as the step with this name. */

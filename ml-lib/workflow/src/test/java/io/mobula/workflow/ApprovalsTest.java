@@ -1,0 +1,43 @@
+package io.mobula.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(120)
+class ApprovalsTest extends OneSession {
+    private static final Signal<Boolean> OK = Signal.of("ok", Boolean.class);
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAConditionOnTheAnswerLetsAStepRunAfterARefusal(boolean answer, @TempDir Path folder) {
+        Trace trace = Trace.in(folder);
+        Workflow<Void, Void> release = Workflow.define("release", (w, nothing) -> {
+            var ok = w.signal(OK);
+            var text = ok.map(String::valueOf);
+            w.task("reader", () -> trace.note("reader:" + ok.get()));
+            w.task("part", () -> trace.note("part:" + text.get()));
+            w.task("sorry").when(() -> !ok.get()).run(() -> trace.note("sorry:" + ok.get()));
+            var branch = w.<Object>branch(
+                    "branch",
+                    () -> ok.get(),
+                    () -> w.task("yes", () -> trace.note("yes:" + ok.get())),
+                    () -> w.task("no", () -> trace.note("no:" + ok.get())));
+            w.task("later").after(branch).run(() -> trace.note("later:" + ok.get()));
+            return nothing;
+        });
+        Run<Void> run = workflows.start(release, null);
+        run.send(OK, answer);
+        run.result();
+        assertEquals(
+                answer
+                        ? List.of("later:true", "part:true", "reader:true", "yes:true")
+                        : List.of("no:false", "sorry:false"),
+                trace.words().stream().sorted().toList());
+    }
+}
