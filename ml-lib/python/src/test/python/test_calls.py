@@ -1,5 +1,6 @@
 """What Java relies on when it calls a worker."""
 
+import signal
 import socket
 import sys
 
@@ -10,7 +11,7 @@ from mobula._protocol.caller import ask
 from mobula._worker import libraries
 
 WORK = """
-import asyncio, os, sys
+import asyncio, os, signal, sys
 from os.path import join
 from mobula._errors import JavaError
 from mobula._protocol.caller import ask
@@ -37,6 +38,9 @@ class Mute(Exception):
 
 def fail(): return {}["age"]
 def leave(): sys.exit(3)
+def done(): sys.exit(0)
+async def done_later(): sys.exit()
+def preempted(): signal.getsignal(signal.SIGUSR2)()
 def mute(): raise Mute
 def empty(): raise KeyboardInterrupt
 
@@ -104,6 +108,15 @@ def test_an_exception_has_its_classes_and_only_the_frames_of_the_user(java, name
     failure = failure_of(java, f"work:{name}")
     assert (failure.code, str(failure), failure.types, failure.cause) == ("PYTHON_FAILED", summary, types, None)
     assert [line.split()[-1] for line in failure.traceback.splitlines() if line.startswith("  File")] == [name]
+
+
+def test_exit_code_zero_is_a_success_unless_a_signal_has_caused_it(java):
+    assert (java.call("work:done"), java.call("work:done_later")) == (None, None)
+    before = signal.signal(signal.SIGUSR2, lambda *_: sys.exit(0))
+    try:
+        assert str(failure_of(java, "work:preempted")) == "SystemExit: 0"
+    finally:
+        signal.signal(signal.SIGUSR2, before)
 
 
 def test_wrong_arguments_have_no_traceback(java):

@@ -188,8 +188,18 @@ def test_a_crashed_task_runs_again(tmp_path, retries, crashes):
 @pytest.mark.parametrize("retries", [0, 1])
 def test_crashes_use_up_the_retries(tmp_path, retries):
     with pytest.raises(exceptions.WorkerCrashedError):
-        get(call.options(max_retries=retries).remote(lambda: sys.exit(note(tmp_path / "runs"))))
+        get(call.options(max_retries=retries).remote(lambda: os._exit(note(tmp_path / "runs"))))
     assert len(noted(tmp_path / "runs")) == retries + 1
+
+
+def test_exit_code_zero_is_a_success_and_another_code_a_failure(tmp_path):
+    assert get(call.remote(lambda: sys.exit(note(tmp_path / "good") * 0))) is None
+    with pytest.raises(exceptions.RayTaskError, match="SystemExit: 3"):
+        get(call.remote(lambda: sys.exit(note(tmp_path / "bad") * 3)))
+    assert (len(noted(tmp_path / "good")), len(noted(tmp_path / "bad"))) == (1, 1)
+    assert list(mobula.map([1, 0, 2] * 20, lambda number: number or sys.exit(0))) == [1, None, 2] * 20
+    with pytest.raises(exceptions.RayTaskError, match=r"(?s)Item 1 .*SystemExit: 2"):
+        list(mobula.map([0, 2], sys.exit))
 
 
 def test_cancel_ends_a_task_its_children_and_its_dependents(tmp_path):

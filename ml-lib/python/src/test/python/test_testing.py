@@ -114,6 +114,18 @@ def test_a_replacement_that_raises_is_retried(kit, flows):
         run.result()
 
 
+def test_a_step_that_exits_with_zero_runs_once_and_another_code_fails_it(kit):
+    @mobula.workflow
+    def nightly(w, code):
+        return w.options(retry=1).task("send", lambda: sys.exit(code))
+
+    good, bad = kit.start(nightly, 0), kit.start(nightly, 3)
+    assert good.result() is None
+    assert good.steps() == [{"path": "send", "state": "succeeded", "attempts": 1}]
+    with pytest.raises(mobula.RunFailed, match="SystemExit: 3"):
+        bad.result()
+
+
 def test_crashes_repeat_no_step(kit, flows):
     seen = []
     kit.replace("count[1]/len", lambda word: seen.append(word) or 10)

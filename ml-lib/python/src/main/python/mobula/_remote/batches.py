@@ -5,7 +5,7 @@ from collections.abc import Callable
 from typing import Any, NamedTuple
 
 from mobula._errors import MobulaError
-from mobula._remote import failures
+from mobula._remote import exits, failures
 from mobula._remote.items import freeze, thaw
 from mobula._remote.watch import VariableWatch
 from mobula._snapshot.by_value import keeping
@@ -71,12 +71,21 @@ class BatchRunner:
         end = begin + _MAX_OVERRUN * _target_seconds(self._check_seconds)
         try:
             for item in items:
-                result, its_size = freeze(self._with_retries(function, item) if self._retried else function(thaw(item)))
+                try:
+                    value = self._with_retries(function, item) if self._retried else function(thaw(item))
+                except SystemExit as exited:
+                    if not exits.is_success(exited):
+                        raise
+                    value = None
+                result, its_size = freeze(value)
+                del value
                 results.append(result)
                 size += its_size
                 if size >= max_bytes or time.monotonic() >= end:
                     break
-        except Exception as error:
+        except (Exception, SystemExit) as error:
+            if isinstance(error, SystemExit) and exits.is_for_process(error):
+                raise
             _, failure = failures.pack(error)
         item_seconds = time.monotonic() - begin
         if results:

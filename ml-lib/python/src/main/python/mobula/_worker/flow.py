@@ -15,6 +15,7 @@ from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection, ask
+from mobula._remote import exits
 from mobula._settings import checksums
 from mobula._snapshot.code_hash import project_roots
 from mobula._values.plain import for_any_language, for_python, is_json
@@ -75,11 +76,7 @@ def task(target: str, arguments: tuple[Any, ...], *item: object, is_watched: boo
     function = remote_functions.unwrapped(resolve(target))[0] if by_value is None else by_value
     if not isinstance(changed, StepChanges):
         checksums.refuse_other_values(changed, _project_folder())
-    result = hook.around(function)(*item, *arguments[0], **arguments[1])
-    if inspect.iscoroutine(result):
-        import asyncio
-
-        result = asyncio.run(result)
+    result = exits.call(hook.around(function), *item, *arguments[0], **arguments[1])
     if is_watched:
         reads.note_result(result)
     return for_python(result)

@@ -6,6 +6,7 @@ import types
 from typing import Any
 
 from mobula._protocol.messages import End
+from mobula._remote import exits
 from mobula._worker import errors, hook, targets
 from mobula._worker.call import Call, Threads
 from mobula._worker.open_files import OpenFiles
@@ -36,9 +37,7 @@ class JavaCalls:
 
     def _outcome(self, call: Call, files: OpenFiles | None) -> End:
         try:
-            result = call.with_java_arguments(self._function(str(call.name)))
-            if isinstance(result, types.CoroutineType):
-                result = self._await(result)
+            result = self._result(call, str(call.name))
             _end_if_forked(call, None)
             if files:
                 files.flush()
@@ -48,6 +47,17 @@ class JavaCalls:
         except BaseException as error:
             _end_if_forked(call, error)
             return errors.describe(call.number, error)
+
+    def _result(self, call: Call, target: str) -> Any:
+        function = self._function(target)
+        try:
+            result = call.with_java_arguments(function)
+            return self._await(result) if isinstance(result, types.CoroutineType) else result
+        except SystemExit as end:
+            is_task = call.form != "keep" and not target.startswith((".", "mobula."))
+            if is_task and exits.is_success(end):
+                return None
+            raise
 
     def _function(self, target: str) -> Any:
         if target.startswith("."):

@@ -12,7 +12,7 @@ from collections.abc import AsyncIterable, Callable
 from typing import Any
 
 from mobula._protocol.messages import Ask, Code, End, Exited, Raised, Returned, Value
-from mobula._remote import actors, calls, context, failures, options, state
+from mobula._remote import actors, calls, context, exits, failures, options, state
 from mobula._remote.code import name_of
 from mobula._remote.context import ActorExit
 from mobula._remote.refs import ask_async, put
@@ -209,7 +209,10 @@ class ProgramCalls:
         return Returned(call.number, sent)
 
     def _failed(self, call: Call, error: BaseException) -> End:
-        if isinstance(error, SystemExit) and not call.key:  # other keys share the process
+        if isinstance(error, SystemExit) and call.name is None and not exits.is_for_process(error):
+            if exits.is_success(error) and call.begin_nanos and call.results in (0, 1, options.STREAM):
+                return self._finish(call, () if call.results == options.STREAM else None)
+        elif isinstance(error, SystemExit) and not call.key:  # other keys share the process
             flush_output()
             self._files.flush()
             os._exit(error.code if isinstance(error.code, int) else int(error.code is not None))

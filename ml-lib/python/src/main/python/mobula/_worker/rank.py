@@ -12,6 +12,7 @@ from typing import Any
 
 from mobula._errors import TargetError
 from mobula._flow import changed_globals
+from mobula._remote import exits
 from mobula._worker.targets import resolve
 from mobula.training import Worker
 
@@ -25,7 +26,7 @@ _GLOO_ERROR = re.compile(r"Connection (closed|reset|refused)|Broken pipe|Socket 
 
 def run_function(target: str, arguments: dict[str, Any], iteration: int) -> Any:
     own = changed_globals.use_from(arguments)
-    return _run(iteration, lambda worker: resolve(target)(worker, **own))
+    return _run(iteration, lambda worker: exits.call(resolve(target), worker, **own))
 
 
 def run_script(path: str, arguments: list[str], iteration: int) -> None:
@@ -34,15 +35,7 @@ def run_script(path: str, arguments: list[str], iteration: int) -> None:
         raise TargetError(f"The project has no script {path}. Give its path within the project's folder")
     sys.argv = [script, *arguments]
     sys.path.insert(0, os.path.dirname(script))
-    _run(iteration, lambda _: _as_main(script))
-
-
-def _as_main(script: str) -> None:
-    try:
-        runpy.run_path(script, run_name="__main__")
-    except SystemExit as end:
-        if end.code not in (None, 0):
-            raise
+    _run(iteration, lambda _: exits.call(runpy.run_path, script, run_name="__main__"))
 
 
 def _run(iteration: int, loop: Callable[[Worker], Any]) -> Any:

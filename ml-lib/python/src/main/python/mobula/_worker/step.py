@@ -1,9 +1,9 @@
 """The role of a step `python:` in a workflow file."""
 
-import inspect
 import os
 from typing import Any
 
+from mobula._remote import exits
 from mobula._worker import hook, ignored, reads
 from mobula._worker.targets import resolve
 
@@ -14,11 +14,7 @@ def run(target: str, folder: str, arguments: dict[str, Any], is_watched: bool = 
     ignored.guard(folder)
     if is_watched:
         reads.begin(arguments)
-    result = hook.around(resolve(target))(**arguments)
-    if inspect.iscoroutine(result):
-        import asyncio
-
-        result = asyncio.run(result)
+    result = exits.call(hook.around(resolve(target)), **arguments)
     if is_watched:
         reads.note_result(result)
     return result

@@ -13,6 +13,7 @@ from mobula._errors import TargetError
 from mobula._flow import changed_globals
 from mobula._names import signature_of
 from mobula._protocol.caller import ask
+from mobula._remote import exits
 from mobula._settings.start import check_globals, data_of
 from mobula._values import choices
 from mobula._worker.targets import resolve
@@ -47,7 +48,7 @@ def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keyword
         arguments = arguments[:1] if has_space else [trial]
     try:
         with contextlib.suppress(TrialStopped):
-            _report_result(target, trial, function(*arguments, **keywords), has_space)
+            _report_result(target, trial, exits.call(function, *arguments, **keywords), has_space)
     except Exception as error:
         if not isinstance(error, (TrialPruned, getattr(sys.modules.get("optuna"), "TrialPruned", TrialPruned))):
             if trial.size > 1:
