@@ -116,7 +116,7 @@ public abstract sealed class Policies<S extends Policies<S>> permits GraphPolici
 
     /**
      * Never repeats a task by itself. If its process ends while it runs, it fails with {@code STEP_OUTCOME_UNKNOWN}.
-     * A mark of another step does not repeat it, and nor does a retry from a step that does not come before it.
+     * A retry of the run repeats it only if it starts {@linkplain Run#retryFrom from} this task, or from a step around it.
      * Exceptions are retried only if {@link #retry} is set.
      */
     public S atMostOnce() {

@@ -206,6 +206,7 @@ public final class Run<O extends @Nullable Object> {
     /**
      * Like {@link #retryFrom}, but as a new run, which it returns. This run does not change, and may be deleted afterwards. The
      * new one has its input, scheduled time, cause and earlier results, and its key with {@code ~2} or the next number.
+     * It never undoes a step whose result it has copied.
      */
     @CanIgnoreReturnValue
     public Run<O> replayFrom(String step) {

@@ -25,7 +25,7 @@ public final class WorkflowException extends CodedException {
         STEP_TIMED_OUT,
         /** Many processes ended while they had the step. Remedy: See {@code mobula events}, and retry. */
         STEP_LOST,
-        /** A process ended during an {@code atMostOnce} step. Remedy: Check its effect. A retry runs it again. */
+        /** A process ended during an {@code atMostOnce} step. Remedy: Check its effect. Then mark the step, or retry from it. */
         STEP_OUTCOME_UNKNOWN,
         /**
          * A recorded step has other code or values, or is not reached. Remedy: Restore the code, or

@@ -238,7 +238,7 @@ class MarkedStepsTest {
     }
 
     @Test
-    void onlyARetryOfTheRunOrOfAnEarlierStepRepeatsAStepThatMayRunAtMostOnce() {
+    void onlyARetryThatNamesItRepeatsAStepThatMayRunAtMostOnce() {
         Trace trace = Trace.in(folder);
         Run<Integer> run = workflows.start(payments(trace), null);
         assertFails(run, "no answer");
@@ -246,10 +246,17 @@ class MarkedStepsTest {
         assertEquals(List.of(1, 1, 2), paid(trace));
         run.retryFrom("alice");
         assertFails(run, "no answer");
-        assertEquals(List.of(2, 1, 3), paid(trace));
+        assertEquals(List.of(2, 1, 2), paid(trace));
         run.retry();
-        assertFails(run, "no answer");
-        assertEquals(List.of(3, 2, 4), paid(trace));
+        assertFails(run, "was not repeated");
+        assertEquals(List.of(2, 1, 2), paid(trace));
+        run.markDone("alice", "The bank confirms it");
+        assertFails(run, "was not repeated");
+        run.markDone("bob", "The bank confirms it");
+        assertFails(run, "step fee: it may run at most once");
+        run.retryFrom("fee");
+        assertEquals(1, run.result());
+        assertEquals(List.of(2, 1, 3), paid(trace));
     }
 
     @Test

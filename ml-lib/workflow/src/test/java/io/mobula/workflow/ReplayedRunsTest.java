@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.api.Retry;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.RunClient;
@@ -77,6 +78,25 @@ class ReplayedRunsTest {
         assertEquals(List.of("load", "load"), trace.words());
         assertEquals("monday~3", third.status().key());
         assertEquals(Optional.of(replay.id()), third.replayOf());
+    }
+
+    @Test
+    void aFailedNewRunUndoesOnlyItsOwnSteps() {
+        Trace trace = Trace.in(folder);
+        Workflow<Void, Integer> order = Workflow.durable("order", (w, _) -> {
+            for (String name : List.of("pay", "ship"))
+                w.task(name).run(() -> trace.note(name), _ -> trace.note("undo-" + name));
+            return w.task("book").retry(Retry.none()).run(() -> 1 / (2 - (int) trace.count("ship")));
+        });
+        Run<Integer> old = workflows.start(order, null);
+        assertEquals(1, old.result());
+        Run<Integer> replay = old.replayFrom("ship");
+        assertThrows(WorkflowException.class, replay::result);
+        assertEquals(List.of("pay", "ship", "ship", "undo-ship"), trace.words());
+
+        replay.retry();
+        assertEquals(-1, replay.result());
+        assertEquals(List.of(1L, 0L), List.of(trace.count("pay"), trace.count("undo-pay")));
     }
 
     @Test

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Keeps a request about one step from repeating another one that may run at most once. Only a plain retry repeats such a
- * task, or a retry from the task or from a step before it. After any other request, the task ends as it had ended.
+ * Keeps a retry of a run from repeating a task that may run at most once. Only a retry from the task, or from a step around it,
+ * repeats it. After any other request the task keeps a result that is still right, and otherwise fails.
  */
 final class AtMostOnce {
     private static final String NOT_REPEATED =
-            "it may run at most once, and was not repeated. Mark it, or repeat it with a retry. Before that: ";
+            "it may run at most once, and was not repeated. Mark it, or name it in a retry with --from. Before that: ";
 
     private AtMostOnce() {}
 
@@ -27,7 +27,7 @@ final class AtMostOnce {
         return run.history
                 .findNotUndone(task.path())
                 .filter(step -> step.kind() == StepKind.TASK && step.began().generation() < run.generation)
-                .filter(step -> mayHaveRun(step) && !isAskedFor(task, step));
+                .filter(step -> mayHaveRun(step) && !isNamed(task));
     }
 
     private static boolean mayHaveRun(StepHistory step) {
@@ -37,12 +37,15 @@ final class AtMostOnce {
                         .isPresent();
     }
 
-    private static boolean isAskedFor(Scope task, StepHistory step) {
-        if (task.run.marks.hasBegun(task.run.generation)) return false;
-        List<String> from = task.run.restarts.getLast().from();
-        return from.isEmpty()
-                || from.stream().anyMatch(path -> StepPaths.isWithin(task.path(), path))
-                || !task.isCurrent(step.began().generation());
+    private static boolean isNamed(Scope task) {
+        return repeatedSteps(task).stream().anyMatch(path -> StepPaths.isWithin(task.path(), path));
+    }
+
+    /** The steps that the user has asked to repeat. A mark names its steps too, but runs none of them. */
+    private static List<String> repeatedSteps(Scope task) {
+        return task.run.marks.hasBegun(task.run.generation)
+                ? List.of()
+                : task.run.restarts.getLast().from();
     }
 
     /** Records the earlier end of the task again, for the present generation. */
@@ -50,13 +53,16 @@ final class AtMostOnce {
         String path = task.path();
         RunEvent.Step before = earlier.began().step();
         var difference = new StepDifference(before, identity);
+        // A retry from an earlier step asks for a new result, so the old one must not pass for it.
         RunEvent end = earlier.last() instanceof RunEvent.Succeeded success
+                        && repeatedSteps(task).isEmpty()
                         && !difference.hasOtherValues()
                         && !difference.hasOtherCode()
                 ? task.success(path, success.value())
                 : new RunEvent.Failed(path, failure(earlier), OptionalLong.empty(), task.run.now());
         task.run.hooks().preview().ifPresent(notes -> notes.leftOut().put(path, "it may run at most once"));
-        StepHistory step = task.begin(path, identity.withRepeats(before.repeats()));
+        boolean dropsResult = earlier.hasSucceeded() && end instanceof RunEvent.Failed;
+        StepHistory step = task.begin(path, identity.withRepeats(before.repeats() + (dropsResult ? 1 : 0)));
         var events = new ArrayList<RunEvent>(List.of(step.began()));
         if (!earlier.node().isEmpty()) events.add(new RunEvent.Running(path, earlier.node(), task.run.now()));
         events.add(end);
@@ -67,7 +73,10 @@ final class AtMostOnce {
     private static Failure failure(StepHistory earlier) {
         String path = earlier.path();
         if (earlier.hasSucceeded())
-            return new Failure(path, Failure.Reason.THREW, NOT_REPEATED + "it has succeeded with other values or code");
+            return new Failure(
+                    path,
+                    Failure.Reason.THREW,
+                    NOT_REPEATED + "it has succeeded with other earlier steps, values or code");
         Failure why = earlier.failure()
                 .filter(failure -> failure.reason() != Failure.Reason.CANCELLED)
                 .orElse(new Failure(

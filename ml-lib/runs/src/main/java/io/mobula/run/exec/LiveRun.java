@@ -42,6 +42,8 @@ public final class LiveRun {
     final String program;
     final RunCommand.Start start;
     final int generation;
+    /** The generations before this one are copied from another run. */
+    final int firstOwnGeneration;
     /** The retries of the run. The one at position n has ended generation n. */
     final List<RunCommand.Restart> restarts;
 
@@ -97,6 +99,7 @@ public final class LiveRun {
         this.definition = commands.definition();
         this.restarts = commands.restarts();
         this.generation = restarts.size();
+        this.firstOwnGeneration = generation - commands.ownRestarts().size();
         this.trace = RunTrace.of(services.tracer(), stored.summary(), commands);
         this.writer = new RunWriter(store, stored, services, trace, this::leave, attempts::size);
         this.history = store.history(id, commands);

@@ -119,13 +119,19 @@ public final class TaskStep {
         }
         Optional<StepHistory> recorded =
                 current.or(() -> notRepeated.map(earlier -> AtMostOnce.endAsBefore(own, earlier, identity)));
+        // The effect of a copied step belongs to the other run. A replay must still reach an undo that is recorded.
+        boolean isUndoable = undo.isPresent()
+                && (current.filter(step -> step.began().generation() < scope.run.firstOwnGeneration)
+                                .isEmpty()
+                        || scope.run.history.has(StepPaths.undo(path)));
         Function<Scope, Value> attempts = guarded -> {
             Value result = run(guarded, identity, policy, code, recorded, recordedInputs);
-            undo.ifPresent(body -> scope.undos.add(failed -> undo(
-                    failed,
-                    StepPaths.undo(path),
-                    body.apply(result),
-                    () -> AssetOutputs.markUndone(own, policy.assets()))));
+            undo.filter(_ -> isUndoable)
+                    .ifPresent(body -> scope.undos.add(failed -> undo(
+                            failed,
+                            StepPaths.undo(path),
+                            body.apply(result),
+                            () -> AssetOutputs.markUndone(own, policy.assets()))));
             return result;
         };
         // After a retry of the run, a finished task has no guards left, and must not wait for its pool again.

@@ -148,19 +148,20 @@ class RepairCommandsTest extends FileTests {
 
     @Test
     void aRetryRunsTheStepsThatItsPreviewNames() throws IOException {
-        edit(FAILING);
+        String repeatable = FAILING.replace("at-most-once: true", "retry: 0");
+        edit(repeatable);
         assertContains("A new run of job would", previewWithoutWrites("FILE"));
         call(1, "workflow run FILE");
         assertContains("pay: run: it has failed", previewWithoutWrites("job-1"));
         assertContains("A replay of run job-1", previewWithoutWrites("job-1 --new-run --from load"));
-        edit(FAILING.replace("false", "true"));
+        edit(repeatable.replace("false", "true"));
         assertContains("load: keep its result", previewWithoutWrites("job-1 --file FILE"));
         call(0, "runs retry job-1 --file FILE");
         assertRan("pay");
     }
 
     @Test
-    void onlyAPlainRetryRepeatsAFailedStepThatIsAtMostOnce() throws IOException {
+    void onlyARetryThatNamesItRepeatsAFailedStepThatIsAtMostOnce() throws IOException {
         edit(FAILING);
         call(1, "workflow run FILE");
         assertContains("Nothing has run", call(1, "runs retry job-1 --file FILE --unless-ended"));
@@ -169,7 +170,9 @@ class RepairCommandsTest extends FileTests {
             assertContains(
                     "cannot start an attempt",
                     assertThrows(WorkflowException.class, () -> call(1, line)).getMessage());
-        call(1, "runs retry job-1 --file FILE");
+        assertContains("name it in a retry with --from", call(1, "runs retry job-1 --file FILE"));
+        assertRan();
+        call(1, "runs retry job-1 --file FILE --from pay");
         assertRan("pay");
     }
 
