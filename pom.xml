@@ -50,6 +50,7 @@
     <version.snakeyaml>3.0.1</version.snakeyaml>
     <version.json-schema>3.0.9</version.json-schema>
     <version.nimbus-oidc>11.37</version.nimbus-oidc>
+    <version.jgit>7.8.1.202611041320-r</version.jgit>
     <version.jspecify>1.0.0</version.jspecify>
     <version.junit>6.1.3</version.junit>
     <version.micrometer>1.17.2</version.micrometer>
@@ -178,6 +179,22 @@
         <groupId>org.agrona</groupId>
         <artifactId>agrona</artifactId>
         <version>${version.agrona}</version>
+      </dependency>
+      <dependency>
+        <!-- Only its patterns and its parser of settings are used, which need no other library. -->
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${version.jgit}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.googlecode.javaewah</groupId>
+            <artifactId>JavaEWAH</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-codec</groupId>
+            <artifactId>commons-codec</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

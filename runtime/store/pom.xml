@@ -20,6 +20,10 @@
       <artifactId>mobula-wire</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.mobula</groupId>
       <artifactId>mobula-core</artifactId>
       <version>${project.version}</version>

@@ -26,6 +26,7 @@ public final class Overlap implements AutoCloseable {
     private static final Pattern IN_ANY_ORDER = Pattern.compile(String.join(
             "|",
             "(.*/)?module-info\\.class",
+            "about\\.html",
             "(META-INF/)?[^/]*(LICENSE|NOTICE|THIRD-PARTY)[^/]*",
             "META-INF/(MANIFEST\\.MF|INDEX\\.LIST|DEPENDENCIES|io\\.netty\\.versions\\.properties)",
             "META-INF/(maven|native-image|versions/\\d+/OSGI-INF)/.*",

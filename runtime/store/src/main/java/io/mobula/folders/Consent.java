@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramRoot;
+import io.mobula.ignore.RuleFile;
 import java.io.BufferedReader;
 import java.io.FileReader;
 import java.io.IOException;
@@ -34,10 +35,7 @@ public record Consent(boolean sendsIgnoredFiles, boolean sendsVariables) {
         Path file = root.resolve(FILE);
         if (!Files.exists(file)) return Optional.empty();
         Optional<Consent> last = Optional.empty();
-        for (String line : new String(Files.readAllBytes(file), UTF_8)
-                .replace("\uFEFF", "")
-                .lines()
-                .toList()) {
+        for (String line : RuleFile.lines(file)) {
             String text = line.replaceFirst("#.*", "").strip();
             if (text.isEmpty()) continue;
             Matcher setting = SETTING.matcher(text);

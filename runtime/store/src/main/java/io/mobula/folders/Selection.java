@@ -2,6 +2,7 @@ package io.mobula.folders;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.folders.proto.FileKind;
+import io.mobula.ignore.FolderRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,10 +22,9 @@ sealed interface Selection {
     /** The selection for one of these entries. */
     Selection within(Path folder) throws IOException;
 
-    /** The selection by the rules of {@code .mobulaignore}, and of {@code .gitignore} unless ignored files are sent. */
+    /** The selection by the {@link IgnoreRules}, with this choice for the paths that need consent. */
     static Selection byRules(Path root, Choice forIgnored) throws IOException {
-        IgnoreRules rules = IgnoreRules.above(root).leavingToGit(".env").within(root);
-        return new ByRules(rules, rules.withoutGit(), forIgnored, false);
+        return new ByRules(forIgnored == Choice.SEND ? FolderRules.withConsent(root) : FolderRules.of(root));
     }
 
     /** Only Python's bytecode is left out, which holds the paths of its machine. */
@@ -53,24 +53,19 @@ sealed interface Selection {
         }
     }
 
-    /** @param isIgnored whether Git ignores this whole folder */
-    record ByRules(IgnoreRules all, IgnoreRules withoutGit, Choice forIgnored, boolean isIgnored) implements Selection {
+    record ByRules(IgnoreRules rules) implements Selection {
         @Override
         public Choice choose(Path entry, FileKind kind) {
-            boolean isNamed = ignores(all, entry, kind);
-            if ((isNamed || all.hasExceptions()) && ignores(withoutGit, entry, kind)) return Choice.SKIP;
-            if (kind == FileKind.FOLDER && IgnoreRules.neverTravels(entry)) return Choice.SKIP;
-            return isIgnored || isNamed ? forIgnored : Choice.SEND;
-        }
-
-        private static boolean ignores(IgnoreRules rules, Path entry, FileKind kind) {
-            return kind == FileKind.FOLDER ? rules.ignoresFolder(entry) : rules.ignoresFile(entry);
+            return switch (rules.judge(entry, kind == FileKind.FOLDER)) {
+                case TRAVELS -> Choice.SEND;
+                case NEEDS_CONSENT -> Choice.WITHHOLD;
+                case EXCLUDED -> Choice.SKIP;
+            };
         }
 
         @Override
         public Selection within(Path folder) throws IOException {
-            IgnoreRules inner = all.within(folder);
-            return new ByRules(inner, inner.withoutGit(), forIgnored, isIgnored || all.ignoresFolder(folder));
+            return new ByRules(rules.within(folder));
         }
     }
 

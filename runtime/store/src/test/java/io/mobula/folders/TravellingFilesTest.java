@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -158,6 +159,24 @@ class TravellingFilesTest {
                 Set.of(".gitignore", Consent.FILE, ".env", "data", "data/a", "data/b"),
                 contents(node.workingFolder()).keySet());
         assertEquals(Map.of("PASSWORD", "hunter2"), node.variables());
+    }
+
+    @Test
+    void theFilesThatWorkWritesIntoATaggedCacheComeHome() throws IOException {
+        FileClient node = cluster.node(1);
+        write(node.workingFolder(), "models/CACHEDIR.TAG", "tag");
+        node.publishResult();
+        write(node.workingFolder(), "models/tuned", "weights");
+        node.publishResult();
+        assertEquals(Map.of("CACHEDIR.TAG", "tag", "tuned", "weights"), contents(project.resolve("models")));
+    }
+
+    @Test
+    void aConsentInAnotherEncodingIsRefused() throws IOException {
+        Files.writeString(project.resolve(Consent.FILE), Consent.LINE, StandardCharsets.UTF_16LE);
+        assertTrue(assertThrows(IOException.class, () -> Consent.read(project))
+                .getMessage()
+                .contains(Consent.FILE + " is not in UTF-8"));
     }
 
     @Test

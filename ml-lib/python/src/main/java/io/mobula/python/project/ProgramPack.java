@@ -70,24 +70,25 @@ public final class ProgramPack {
         this.places = places;
         this.leftOut = leftOut;
         holdsOtherThings = ProgramRoot.isShared(places.top);
-        addFolder(places.top, IgnoreRules.above(places.top).leavingToGit(".env"), false, Integer.MAX_VALUE);
+        addFolder(places.top, IgnoreRules.above(places.top), Integer.MAX_VALUE);
     }
 
     /** Stops when the list has more than {@code limit} entries. */
-    private void addFolder(Path folder, IgnoreRules outer, boolean isPrivate, int limit) throws IOException {
+    private void addFolder(Path folder, IgnoreRules outer, int limit) throws IOException {
         Path real = folder.toRealPath();
         if (!Files.isReadable(folder) || !openFolders.add(real)) return;
         IgnoreRules rules = outer.within(folder);
-        IgnoreRules withoutGit = rules.withoutGit();
         boolean isCrowded = holdsOtherThings && folder.equals(places.top);
         for (Path entry : ProjectFiles.entries(folder)) {
             if (found.size() > limit) break;
             String name = entry.getFileName().toString();
             if (leftOut.contains(entry) || name.startsWith(isCrowded ? "." : ".mobula-")) continue;
-            if (Files.isRegularFile(entry) && !withoutGit.ignoresFile(entry))
-                add(entry, isPrivate || rules.ignoresFile(entry) || (isCrowded && !name.endsWith(".py")));
-            else if (Files.isDirectory(entry) && !withoutGit.ignoresFolder(entry) && !IgnoreRules.neverTravels(entry))
-                addInner(entry, rules, isPrivate || rules.ignoresFolder(entry), limit);
+            boolean isFolder = Files.isDirectory(entry);
+            IgnoreRules.Verdict verdict = rules.judge(entry, isFolder);
+            if (verdict == IgnoreRules.Verdict.EXCLUDED) continue;
+            boolean isPrivate = verdict == IgnoreRules.Verdict.NEEDS_CONSENT;
+            if (isFolder) addInner(entry, rules, isPrivate, limit);
+            else if (Files.isRegularFile(entry)) add(entry, isPrivate || (isCrowded && !name.endsWith(".py")));
         }
         openFolders.remove(real);
     }
@@ -99,7 +100,7 @@ public final class ProgramPack {
         int before = found.size();
         int ownLimit = mayShare ? before + (holdsOtherThings ? 0 : MAX_FILES_OF_FOLDER) : limit;
         add(folder, isPrivate);
-        addFolder(folder, rules, isPrivate, ownLimit);
+        addFolder(folder, rules, ownLimit);
         if (!mayShare || found.size() <= ownLimit) return;
         found.subList(before, found.size()).clear();
         sharedFolders.add(places.relative(folder));

@@ -100,10 +100,10 @@ final class ProjectFiles {
         IgnoreRules rules = outer.within(folder);
         for (Path entry : entries(folder)) {
             boolean isFolder = Files.isDirectory(entry);
-            if (isFolder ? IgnoreRules.neverTravels(entry) : !Files.isRegularFile(entry)) continue;
-            if (isFolder ? rules.ignoresFolder(entry) : rules.ignoresFile(entry)) {
-                if (rules.isIgnoredOnlyByGit(entry)) ignoredByGit.add(entry);
-            } else if (isFolder) addFolder(entry, rules);
+            IgnoreRules.Verdict verdict = rules.judge(entry, isFolder);
+            if (verdict == IgnoreRules.Verdict.EXCLUDED || !(isFolder || Files.isRegularFile(entry))) continue;
+            if (verdict == IgnoreRules.Verdict.NEEDS_CONSENT) ignoredByGit.add(entry);
+            else if (isFolder) addFolder(entry, rules);
             else files.put(root.relativize(entry).toString(), entry);
             if (files.size() > MAX_FILES) throw tooMany();
         }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.python.Python;
@@ -63,7 +62,7 @@ class ProjectFilesTest extends ProjectFolders {
                 + " env/pyvenv.cfg env/x lib/__pycache__/x.pyc base/conda-meta/x cache/CACHEDIR.TAG";
         for (String name : kept) write("ml/" + name, "");
         for (String name : leftOut.split(" ", -1)) write("ml/" + name, "");
-        for (String rule : IgnoreRules.ALWAYS) write("ml/more/" + rule.replace('*', 'x'), "");
+        for (String name : List.of(".git", "x.pyc", "node_modules", ".idea", ".DS_Store")) write("ml/more/" + name, "");
 
         assertEquals(Set.copyOf(kept), names(folder.resolve("ml")));
         assertEquals(Set.copyOf(kept), namesInAnUpload(folder.resolve("ml")));
@@ -82,7 +81,8 @@ class ProjectFilesTest extends ProjectFolders {
     void theKeysAndTheDataOfAClusterDoNotTravel() throws IOException, InterruptedException {
         Set<String> kept = Set.of("a.py", "cluster.conf", "lib/token", "lib/nodes/b.py");
         for (String name : kept) write("ml/" + name, "");
-        for (String name : IgnoreRules.OF_CLUSTER) write("ml" + name, "");
+        for (String name : List.of("token", "secrets.key", "tls/ca.crt", "nodes/a", "logs/a", "hosts.json"))
+            write("ml/" + name, "");
         for (String name : List.of("cluster.conf", "token", "tls/ca.key")) write("ml/inner/" + name, "");
 
         assertEquals(kept, names(folder.resolve("ml")));
