@@ -75,6 +75,10 @@ public final class BodyRun {
         return true;
     }
 
+    boolean isClaimed() {
+        return state != null;
+    }
+
     /** Ends the run. Afterwards no interrupt for this body reaches the thread. */
     void end() {
         Object here = Thread.currentThread();

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Finds threads for bodies that have their resources. A body runs on the thread that read its message, on a thread that
- * waits for its result, or on a worker. The core, not this class, limits how many bodies run.
+ * Finds threads for bodies that have their resources. A body runs on the thread that read its message, or on a
+ * worker. The core, not this class, limits how many bodies run.
  *
  * <p>A new body wakes no worker while one is awake, so short bodies cost no wake-up. A monitor thread checks the queue
  * at each tick, and wakes another worker if few bodies have started; a long body thus delays the next by a tick or two.
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
  * <p>Long bodies go to workers directly. Beside them a wake-up is cheap, and the monitor's ticks would interrupt them.
  *
  * <p>A body that waits for its children keeps its thread. Workers are therefore added more slowly once there are many:
- * otherwise nested tasks would start hundreds of threads.
+ * otherwise nested tasks would start hundreds of threads. Only a body that a thread waits for gets a worker at once.
  */
 public final class Runner {
     private static final Logger LOG = LazyLogger.of(Runner.class);
@@ -50,6 +50,9 @@ public final class Runner {
      * {@link #MANY_WORKERS}.
      */
     private static final int WORKERS_PER_DELAY_TICK = 8;
+
+    /** From this number of workers on, an awaited body gets a virtual thread, so that the system does not limit recursion. */
+    private static final int MAX_WORKERS_FOR_AWAITED = 1024;
 
     private static final int MOST_HESITANT_TICKS = 10;
 
@@ -83,6 +86,9 @@ public final class Runner {
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
     /** Workers that run or look for work. */
     private final AtomicInteger awake = new AtomicInteger();
+
+    /** Workers that have found the queue empty, and still look at it. */
+    private final AtomicInteger polling = new AtomicInteger();
 
     private final AtomicInteger count = new AtomicInteger();
     /** The number of started bodies. Approximate, because increments are not atomic. */
@@ -145,7 +151,7 @@ public final class Runner {
         if (awake.get() != 0 || runsQueuedBodies.get() || !wake()) monitor.watch();
     }
 
-    /** Returns whether a worker will take a queued body without the monitor's help. A body's children stay for its own thread. */
+    /** Returns whether a worker will take a queued body without the monitor's help. */
     private boolean assignWorker() {
         if (Thread.currentThread() instanceof Worker self && self.isNextTurnFree && workers.contains(self)) {
             self.isNextTurnFree = false;
@@ -190,6 +196,7 @@ public final class Runner {
     private boolean runNext(@Nullable Worker worker) {
         for (BodyRun run; (run = waiting.poll()) != null; ) {
             if (run.claim()) {
+                if (worker != null) worker.endPolling();
                 run(run, worker);
                 var _ = Thread.interrupted(); // an interrupt left by user code must not reach the next body
                 return true;
@@ -198,10 +205,16 @@ public final class Runner {
         return false;
     }
 
-    /** Runs the task's body on the calling thread. Returns false if it is not queued, or another thread has it. */
-    public boolean runHere(HostedTask task) {
-        if (!(task.run instanceof BodyRun run) || !run.claim()) return false;
-        run(run, null);
+    /**
+     * Gets a thread for a queued body that the caller waits for, sooner than the monitor would. Returns false if the
+     * body has begun, or if a worker is about to take it.
+     */
+    public boolean wakeFor(HostedTask task) {
+        if (polling.get() > 0 || !(task.run instanceof BodyRun run) || run.isClaimed()) return false;
+        if ((workers.size() < MAX_WORKERS_FOR_AWAITED || !idle.isEmpty()) && wake()) return true;
+        Threads.virtual(name + "-" + count.incrementAndGet()).start(() -> {
+            if (waiting.remove(run) && run.claim()) run(run, null);
+        });
         return true;
     }
 
@@ -246,6 +259,9 @@ public final class Runner {
         /** True while it reports the end of a body, until that has queued another. Confined to this thread. */
         private boolean isNextTurnFree;
 
+        /** Whether {@link #polling} counts this worker. Confined to this thread. */
+        private boolean isPolling;
+
         Worker(String name) {
             super(null, null, name, 0, false);
             setDaemon(true);
@@ -275,12 +291,19 @@ public final class Runner {
          */
         @SuppressWarnings("ThreadPriorityCheck")
         private boolean pollBriefly() {
+            if (!isPolling) polling.incrementAndGet();
+            isPolling = true;
             long end = System.nanoTime() + SPIN_NANOS;
             do {
                 if (!waiting.isEmpty()) return true;
                 Thread.yield();
             } while (System.nanoTime() < end);
             return false;
+        }
+
+        private void endPolling() {
+            if (isPolling) polling.decrementAndGet();
+            isPolling = false;
         }
 
         /**
@@ -290,6 +313,7 @@ public final class Runner {
          * @param leaves whether to sleep even if bodies are queued
          */
         private boolean sleepUntilWoken(boolean leaves) {
+            endPolling();
             called = false;
             awake.decrementAndGet();
             idle.addFirst(this);

@@ -97,7 +97,7 @@ public final class Cell {
     private volatile @Nullable ProcessId host;
 
     /**
-     * The task that makes the value, if a waiting thread of this process may run it: first the task that a body here
+     * The task that makes the value, if a waiting thread of this process may hasten it: first the task that a body here
      * submitted, later the hosted task. Otherwise a {@link Source} or a marker.
      */
     private volatile @Nullable Object local;
@@ -299,7 +299,7 @@ public final class Cell {
         return giveUp();
     }
 
-    /** Sets the task, which a body of this process has submitted. The body may run it itself while it waits for it. */
+    /** Sets the task, which a body of this process has submitted. The body lends it its CPU while it waits for it. */
     public void submittedHere(Object task) {
         local = task;
     }

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.MobulaException;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
@@ -18,8 +19,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Blocks a thread until a cell has ended. While it waits, the thread helps: it runs the task itself if the task is here
- * and not started, or reads the answer from the connection to the task's host. A waiting task gives up its CPU.
+ * Blocks a thread until a cell has ended. While it waits, the thread reads the answer from the connection to the task's
+ * host. A waiting task gives up its CPU.
+ *
+ * <p>A waiting thread never runs a body, which would share its thread-locals, scoped values, interrupt flag and locks.
  */
 public final class BlockingWaits {
     private static final long SPIN_NANOS = 30_000;
@@ -32,18 +35,10 @@ public final class BlockingWaits {
     private static final long LOOK_AGAIN_NANOS = 2_000_000;
 
     private static final long RAREST_LOOK_NANOS = 64 * LOOK_AGAIN_NANOS;
-    /** With more open tasks than this, a program's thread sleeps for {@link #NAP_NANOS} before it helps the workers. */
+    /** With more open tasks than this, a program's thread sleeps for {@link #NAP_NANOS} before it watches its task. */
     private static final int MANY_OPEN_TASKS = 256;
 
     private static final long NAP_NANOS = 50_000;
-
-    /** Deadlines of a child and its parent that differ by no more than this count as equal. */
-    private static final long SAME_NANOS = 1_000_000;
-
-    /** The largest number of nested tasks on one thread, whose stack has 1 MiB. */
-    private static final int MOST_INLINE = 24;
-
-    private static final ThreadLocal<Integer> DEPTH = ThreadLocal.withInitial(() -> 0);
 
     private BlockingWaits() {}
 
@@ -65,25 +60,21 @@ public final class BlockingWaits {
                 nap(deadlineNanos);
                 if (cell.isDone()) return cell.outcome();
             }
-            // A thread with a deadline runs no task, which may take longer. Neither does a thread run a task that has a
-            // deadline: it may be abandoned while it still runs.
-            if (deadlineNanos == Long.MAX_VALUE
-                    && cell.local() instanceof HostedTask task
-                    && task.deadlineNanos == Long.MAX_VALUE
-                    && process.runner().runHere(task)
-                    && cell.isDone()) return cell.outcome();
             return block(process, cell, deadlineNanos);
         }
+        CpuReturn cpu = null;
         try {
-            running.beginWait(); // a child on this thread counts its own time
-            // Actor calls run no other tasks while they wait, because each of their waits is counted.
-            if (deadlineNanos == Long.MAX_VALUE && running.actor() == null) {
-                runInline(process, running, cell);
-                if (cell.isDone()) return cell.outcome();
-            }
+            HostedTask task = running.actor() == null ? running.task() : null;
+            // The child starts out of turn, so that few tasks of a tree wait at a time (TASK-10).
+            if (task != null
+                    && deadlineNanos == Long.MAX_VALUE
+                    && !running.isCancelled()
+                    && cell.local() instanceof OwnedTask child) process.core().childAwaited(task, child);
             running.blocked(cell);
+            if (task != null) cpu = CpuReturn.atEndOf(cell, process, task);
             return block(process, cell, deadlineNanos);
         } finally {
+            if (cpu != null) cpu.cancel();
             running.resumed();
         }
     }
@@ -96,43 +87,7 @@ public final class BlockingWaits {
         LockSupport.parkNanos(Math.min(NAP_NANOS, deadlineNanos - System.nanoTime()));
     }
 
-    /** Runs a child that has not started on this thread, so that nested tasks need no thread each (TASK-10). */
-    private static void runInline(LocalProcess process, RunningTask running, Cell cell) {
-        HostedTask self = running.task();
-        if (self == null || running.isCancelled()) return;
-        int depth = DEPTH.get();
-        if (depth >= MOST_INLINE) return;
-        if (endsBefore(running, cell)) return;
-        if (cell.local() instanceof OwnedTask child) process.core().wantedInline(self, child);
-        else if (cell.local() instanceof HostedTask) running.blocked();
-        if (!(cell.local() instanceof HostedTask task)) return;
-        DEPTH.set(depth + 1);
-        try {
-            boolean ran = process.runner().runHere(task);
-            if (ran && running.isCancelled())
-                // the interrupt was for parent and child, but only the child has received it
-                Thread.currentThread().interrupt();
-        } finally {
-            DEPTH.set(depth);
-        }
-    }
-
-    /**
-     * Whether the child's deadline is earlier than its parent's: then the parent must be able to continue without it.
-     */
-    private static boolean endsBefore(RunningTask parent, Cell cell) {
-        long deadline = switch (cell.local()) {
-            case OwnedTask child -> child.deadlineNanos;
-            case HostedTask child -> child.deadlineNanos;
-            case null, default -> Long.MAX_VALUE;
-        };
-        return deadline != Long.MAX_VALUE && deadline + SAME_NANOS < parent.deadlineNanos();
-    }
-
-    /**
-     * Waits until an element arrives or the stream ends; false at the deadline. Does not run the stream's task on this
-     * thread, because the task may wait for this thread.
-     */
+    /** Waits until an element arrives or the stream ends; false at the deadline. */
     static boolean forElements(LocalProcess process, Cell end, ElementQueue<?> queue, long deadlineNanos) {
         RunningTask running = RunningTask.current();
         if (running != null) running.blocked(end);
@@ -187,8 +142,11 @@ public final class BlockingWaits {
     private static @Nullable Outcome block(LocalProcess process, Cell cell, long deadlineNanos) {
         process.requestOutcome(cell);
         Thread waiter = Thread.currentThread();
+        // A waiting body occupies a worker, so there may be no other. A program's task has usually woken one already.
+        boolean hasWoken = RunningTask.current() != null && wakeWorker(process, cell);
         spin(process, cell, deadlineNanos);
         if (cell.isDone()) return cell.outcome();
+        if (!hasWoken) wakeWorker(process, cell);
         var call = new Cell.Registration(_ -> LockSupport.unpark(waiter));
         cell.onEnd(call);
         try {
@@ -203,6 +161,11 @@ public final class BlockingWaits {
         } finally {
             call.cancel(); // otherwise each wait would leave a registration behind
         }
+    }
+
+    @CanIgnoreReturnValue
+    private static boolean wakeWorker(LocalProcess process, Cell cell) {
+        return cell.local() instanceof HostedTask task && process.runner().wakeFor(task);
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // without yielding, the thread could starve the one that it waits for

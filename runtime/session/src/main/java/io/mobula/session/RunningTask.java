@@ -219,13 +219,8 @@ public final class RunningTask implements TaskContext {
     public void blocked() {
         if (task == null) return;
         runtime.process().core().host().accept(new HostEvent.BodyBlocked(task));
-        beginWait();
-        if (actor != null && isOnItsThread()) actor.callWaits();
-    }
-
-    /** Counts the time until {@link #resumed} as a wait. */
-    void beginWait() {
         if (isOnItsThread()) run.times.beginWait();
+        if (actor != null && isOnItsThread()) actor.callWaits();
     }
 
     /** The times of the body whose thread this is. On other threads, nobody reads what is added to them. */

@@ -16,7 +16,7 @@ interface LoadContract extends ContractBase {
     int THREADS = 8;
     int PER_THREAD = 2_000;
     int CHAIN = 1_000;
-    int NESTED = 200;
+    int NESTED = 1_200;
     int LAYERS = 20;
     int WIDTH = 100;
 
@@ -87,7 +87,7 @@ interface LoadContract extends ContractBase {
         assertEquals(1 << 9, leaves(mobula(), 9).get());
     }
 
-    /** Bodies that wait for one another, deeper than one thread's stack would hold. */
+    /** More bodies wait for one another than a process starts workers for them. */
     @Test
     default void aLongChainOfNestedTasks() {
         assertEquals(NESTED, nested(mobula(), NESTED).get());

@@ -137,7 +137,14 @@ interface WaitingContract extends ContractBase {
         assertEquals(1, ref.get(LONG));
     }
 
-    /** A caller with a timeout must not run the body on its own thread, because the body may take longer. */
+    @Test
+    default void aTaskSharesNothingWithTheThreadThatWaitsForIt() {
+        Mobula session = mobula();
+        assertEquals(0, CallerState.countSharedCalls(session));
+        assertEquals(
+                0, session.submit(() -> CallerState.countSharedCalls(session)).get());
+    }
+
     @Test
     default void getRightAfterSubmitKeepsItsTimeout() throws Exception {
         for (int i = 0; i < 50; i++) {

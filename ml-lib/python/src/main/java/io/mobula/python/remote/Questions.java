@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers the questions of a Python process about tasks, refs and the cluster. An answer may block. */
 record Questions(Peer peer, Peer.Scope scope) implements Asks {
 
-    /** A wait without a limit may run its task on the waiting thread, which Ctrl-C interrupts. */
+    /** The limit of a wait for which Python has given none. */
     static final Duration FOR_EVER = Duration.ofDays(36_500);
 
     @Override

@@ -60,8 +60,8 @@ public sealed interface HostEvent {
     /** The refs that the answer keeps are registered, or travel with the answer. */
     record AnswerCleared(HostedTask task, List<CarriedBorrow> kept) implements HostEvent {}
 
-    /** The body waits for this task of its own process and could run it on its own thread. */
-    record WantedInline(HostedTask waiting, long wanted) implements HostEvent {}
+    /** The body waits for this task of its own process and offers it its CPU. */
+    record ChildAwaited(HostedTask waiting, long wanted) implements HostEvent {}
 
     /** The body waits for another task and lends its CPU meanwhile. */
     record BodyBlocked(HostedTask task) implements HostEvent {}

@@ -104,7 +104,7 @@ public final class HostTasks {
             case HostEvent.StageReturned(HostedTask task) -> scheduler.stageReturned(task);
             case HostEvent.AnswerCleared(HostedTask task, List<Message.CarriedBorrow> kept) ->
                 answers.answerCleared(task, kept);
-            case HostEvent.WantedInline(HostedTask waiting, long wanted) -> wantedInline(waiting, wanted);
+            case HostEvent.ChildAwaited(HostedTask waiting, long wanted) -> childAwaited(waiting, wanted);
             case HostEvent.BodyBlocked(HostedTask task) -> {
                 scheduler.blocked(task);
                 if (task.blocked) arguments.lendRoom(task);
@@ -337,12 +337,12 @@ public final class HostTasks {
         }
     }
 
-    /** Lets a waiting body run the task it waits for on its own thread, if that task is ready here and the body's resources suffice. Otherwise the task runs as usual. */
-    private void wantedInline(HostedTask waiting, long number) {
+    /** Starts the task that a body waits for out of turn, if that task is ready here and the body's resources suffice. Otherwise the task runs as usual. */
+    private void childAwaited(HostedTask waiting, long number) {
         HostedOwner own = owners.get(self);
         HostedTask wanted = own == null ? null : own.tasks.get(number);
         if (wanted == null) return;
-        scheduler.runInline(waiting, wanted);
+        scheduler.startWithLentCpu(waiting, wanted);
         if (waiting.blocked) arguments.lendRoom(waiting);
     }
 

@@ -205,10 +205,10 @@ final class StartScheduler {
     }
 
     /**
-     * Starts the wanted task on the thread and with the CPU of the body that waits for it, so that nested tasks do not need a thread each (TASK-10). The body lends its place in the window like any
+     * Starts the wanted task with the CPU of the body that waits for it, so that few tasks of a tree wait at a time (TASK-10). The body lends its place in the window like any
      * other waiting body.
      */
-    void runInline(HostedTask waiting, HostedTask wanted) {
+    void startWithLentCpu(HostedTask waiting, HostedTask wanted) {
         boolean ready = wanted.state == State.READY
                 && waiting.state == State.RUNNING
                 && !waiting.blocked

@@ -212,7 +212,7 @@ public final class Placer {
         if (first && !queue.tasks.isEmpty()) watchFeasibility(queue);
     }
 
-    /** Assigns the task to this host even without a credit, because a waiting body there will run it at once on its own thread. */
+    /** Assigns the task to this host even without a credit, because a waiting body there lends it its CPU. */
     private void wantedAt(OwnedTask task, @Nullable Host host) {
         Shape shape = task.options.shape();
         ShapeQueue queue = queues.get(shape.number());

@@ -182,13 +182,13 @@ public final class ProcessCore {
     }
 
     /**
-     * A body of this process waits for a task that this process owns and that is not known to have begun: the body's thread may run that task itself (TASK-10).
+     * A body of this process waits for a task that this process owns and that is not known to have begun: that task may start out of turn (TASK-10).
      *
      * @param waiting the task whose body waits; it lends its CPU to the other
      */
-    public void wantedInline(HostedTask waiting, OwnedTask wanted) {
+    public void childAwaited(HostedTask waiting, OwnedTask wanted) {
         placer.accept(new PlaceEvent.WantedAt(wanted, self));
-        host.accept(new HostEvent.WantedInline(waiting, wanted.number));
+        host.accept(new HostEvent.ChildAwaited(waiting, wanted.number));
     }
 
     /** A running body has emitted an element. The caller must hold the refs in it until this method returns. */

@@ -510,7 +510,7 @@ class HostTasksTest {
         push(OWNER, 1, 2);
         selfPushes(11, 12);
         assertEquals(new HostLoad(2, 2, 0), load());
-        host.handle(new HostEvent.WantedInline(started.getFirst(), 12));
+        host.handle(new HostEvent.ChildAwaited(started.getFirst(), 12));
         assertEquals(List.of("start 1", "start 2", "start 12"), orders);
         assertEquals(new HostLoad(3, 1, 0), load());
         host.handle(new HostEvent.BodyBlocked(started.getFirst())); // it has lent its CPU already
@@ -528,9 +528,9 @@ class HostTasksTest {
     void aChildThatRunsAlreadyIsWaitedForAsOthers() {
         push(OWNER, 1);
         selfPushes(11);
-        host.handle(new HostEvent.WantedInline(started.getFirst(), 11));
+        host.handle(new HostEvent.ChildAwaited(started.getFirst(), 11));
         assertEquals(new HostLoad(2, 0, 10_000), load());
-        host.handle(new HostEvent.WantedInline(started.getFirst(), 99)); // never came
+        host.handle(new HostEvent.ChildAwaited(started.getFirst(), 99)); // never came
         host.handle(new HostEvent.BodyResumed(started.getFirst()));
         assertEquals(new HostLoad(2, 0, 0), load());
     }
