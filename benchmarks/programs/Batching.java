@@ -43,12 +43,14 @@ public class Batching {
         try (Mobula mobula = Mobula.connect();
                 Serve serve = Serve.on(mobula).http(Integer.parseInt(arguments[0]))) {
             serve.deployment("paced", Layer.class)
+                    .maxOngoing(16)
                     .post("/layer/post", Input.class, Layer::one)
                     .postBatched("/layer/batched", Input.class, Layer::all)
                     .post("/echo/post", Input.class, (_, input) -> input)
                     .postBatched("/echo/batched", Input.class, (_, inputs) -> inputs)
                     .deploy(Layer::new);
             serve.deployment("waiting", Layer.class)
+                    .maxOngoing(16)
                     .batch(32, Duration.ofMillis(5))
                     .postBatched("/layer/waiting", Input.class, Layer::all)
                     .postBatched("/echo/waiting", Input.class, (_, inputs) -> inputs)

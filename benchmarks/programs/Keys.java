@@ -14,7 +14,10 @@ public class Keys {
     }
 
     private static Deployment<Echo> echo(Serve serve, String name) {
-        return serve.deployment(name, Echo.class).replicas(4).post("/" + name, Input.class, Echo::echo);
+        return serve.deployment(name, Echo.class)
+                .replicas(4)
+                .maxOngoing(16)
+                .post("/" + name, Input.class, Echo::echo);
     }
 
     public static void main(String[] arguments) throws Exception {

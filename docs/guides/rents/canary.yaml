@@ -4,6 +4,5 @@ deployments:
     model: ./2026.csv
     post: {/rent: estimate}
     replicas: 2
-    max-ongoing: 1
     canary: 20
     rollback-on-errors: {share: 0.05, watch: 10m}

@@ -23,7 +23,6 @@ if __name__ == "__main__":
         model=f"./{sys.argv[1]}.csv",  # beside this file
         post={"/rent": "estimate"},
         replicas=2,
-        max_ongoing=1,  # one request at a time in each replica
         listen={"port": 8000},
         **(canary if "canary" in sys.argv else {}),
     )

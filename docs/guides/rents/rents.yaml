@@ -5,4 +5,3 @@ deployments:
     model: ./2025.csv
     post: {/rent: estimate}
     replicas: 2
-    max-ongoing: 1

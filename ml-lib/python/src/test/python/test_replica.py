@@ -160,7 +160,7 @@ def settings_of(kind, routes, max_ongoing=16):
     folders = ["/model"] if kind is Shop else []
     routes = [[*route, f"{route[1]} /{route[0]}", []] for route in routes]
     settings = {"files": {"notes": "/copy"}, "folders": folders, "arguments": arguments, "routes": routes}
-    return f"{__name__}:{kind.__name__}", settings | {"id": "model#1", "max_ongoing": max_ongoing, "takes_turns": False}
+    return f"{__name__}:{kind.__name__}", settings | {"id": "model#1", "max_ongoing": max_ongoing}
 
 
 def replica_of(kind, routes):

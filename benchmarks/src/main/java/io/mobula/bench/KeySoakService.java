@@ -110,6 +110,7 @@ record KeySoakService(ActorsByKey<Session> sessions) {
     void deploy(Serve serve, int version) {
         sessions.define(KeyOptions.DEFAULT.sleepAfter(SLEEP_AFTER), key -> new Session(key, version));
         serve.deployment("models", Model.class)
+                .maxOngoing(16)
                 .replicas(KeySoak.NODES)
                 .key(RequestKey.field("model"))
                 .objectPerKey(MODELS_PER_REPLICA)

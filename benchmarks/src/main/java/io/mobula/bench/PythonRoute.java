@@ -36,7 +36,7 @@ record PythonRoute(Path python, Folders folders, Timing timing) {
         Path file = Files.writeString(folder.resolve("serve.yaml"), """
                 listen: {port: %d}
                 python: {interpreter: "%s"}
-                deployments: {echo: {python: "echo:Echo", post: {/noop: answer}}}
+                deployments: {echo: {python: "echo:Echo", post: {/noop: answer}, max-ongoing: 16}}
                 """.formatted(port, python));
         try (LocalCluster cluster = MobulaSystem.cluster();
                 ChildProcess deploy = ChildProcess.command(cluster.environment(), "serve", "deploy", file.toString())) {

@@ -68,6 +68,7 @@ final class SoakLoad implements Soak.Load {
         triggers.set(Trigger.files("deliveries", inbox.toString()), SoakWorkflows.NOTE, "file");
         Serve serve = Serve.on(mobula).http(0);
         serve.deployment("echo", Echo.class)
+                .maxOngoing(16)
                 .post("/echo", Text.class, Echo::answer)
                 .deploy(Echo::new);
 

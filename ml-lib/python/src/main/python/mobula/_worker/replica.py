@@ -37,7 +37,6 @@ from mobula._worker.targets import resolve
 
 _LOOK_SECONDS = 0.1
 _BLOCKED_SECONDS = 2
-_END = object()
 
 
 class _NoTurn(BaseException):
@@ -109,9 +108,8 @@ class Replica:
         else:
             self._bind(self._create(), self._routes)
         self._slots = _Room(settings["max_ongoing"])
-        self._turn = _Room(1 if settings["takes_turns"] else settings["max_ongoing"])
-        is_single = settings["takes_turns"] or settings["max_ongoing"] == 1
-        self._blocks = settings["id"].rpartition("#")[0] if is_single else None
+        self._blocks = settings["id"].rpartition("#")[0] if settings["max_ongoing"] == 1 else None
+        self._check_slot = self._slots if settings["max_ongoing"] == 1 else contextlib.nullcontext()
         self._loop = EventLoop()
 
     def _bind(self, model: Any, routes: list[list[Any]]) -> None:
@@ -170,7 +168,8 @@ class Replica:
             return float(self._loop.awaited(method_of(replica._model, "scaling_metric")(), _this_call()))
 
     def check_health(self, key: str | None) -> None:
-        with self._using(key) as replica:
+        """A check often runs the model, so it does not share an object that runs one request at a time."""
+        with self._using(key) as replica, self._check_slot if replica.has_health_check() else contextlib.nullcontext():
             if replica._call_if_present("check_health") is False:
                 raise RuntimeError("check_health() has returned False")
 
@@ -235,13 +234,11 @@ class Replica:
             remaining = iter(contents)
             inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
             arguments = [inputs if style == "BATCH" else inputs[0]]
-        is_async = inspect.iscoroutinefunction(method) or inspect.isasyncgenfunction(method)
         write = functools.partial(_write, style, name, len(heads) if style == "BATCH" else 1)
-        with contextlib.nullcontext() if is_async else self._turn.entered(may_leave=_may_leave(style)):
-            caller.this_thread.blocked_deployment = None if is_async else self._blocks
-            result = method(*arguments, **keywords)
-            if style != "STREAM" and not inspect.isawaitable(result):
-                return write(result)  # the next method may change the result
+        caller.this_thread.blocked_deployment = self._blocks
+        result = method(*arguments, **keywords)
+        if style != "STREAM" and not inspect.isawaitable(result):
+            return write(result)
         if style != "STREAM":
             return cast(list[bytes], self._loop.awaited(result, _this_call(), write))
         self._stream(name, self._loop.awaited(result, _this_call()))
@@ -257,18 +254,12 @@ class Replica:
         _check_many(name, result, "a generator")
         elements = iter(result)
         try:
-            while True:
-                with self._turn.entered(may_leave=False):
-                    element = next(elements, _END)
-                    if element is _END:
-                        return
-                    written = write_result(element)
-                if not _send(written):
+            for element in elements:
+                if not _send(write_result(element)):
                     return
         finally:
             if close := getattr(elements, "close", None):
-                with self._turn:
-                    close()
+                close()
 
 
 def _send(element: list[bytes]) -> bool:

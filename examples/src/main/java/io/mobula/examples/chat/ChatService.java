@@ -14,6 +14,7 @@ record ChatService(ActorsByKey<Conversation> conversations) {
 
     static void deploy(Serve serve, ActorsByKey<Conversation> conversations) {
         serve.deployment("chat", ChatService.class)
+                .maxOngoing(16) // the state is in the conversations, so this class is thread safe
                 .replicas(2)
                 .route("PUT /chat/{user}/{turn}", Message.class, ChatService::say)
                 .route("GET /chat/{user}", User.class, ChatService::history)

@@ -50,7 +50,8 @@ public final class Main {
     static void run(Mobula mobula, PrintStream out, Supplier<String> fault) throws Exception {
         try (Serve serve = Serve.on(mobula).http(0);
                 HttpClient http = HttpClient.newHttpClient()) {
-            Deployment<Model> models = serve.deployment("model", Model.class).replicas(2);
+            Deployment<Model> models =
+                    serve.deployment("model", Model.class).replicas(2).maxOngoing(16);
             Handle<Model> model = models.deploy(() -> new Model(1));
             ActorsByKey<Conversation> conversations =
                     mobula.byKey(Conversation.class, "conversations").define(_ -> new Conversation(model));

@@ -78,6 +78,10 @@ class EmbeddedEndTest {
                     Serve serve = Serve.on(mobula).keep()) {
                 serve.deployment("echo", Echo.class).deploy(Echo::new);
                 serve.remove("echo");
+                serve.deployment("other", Echo.class).deploy(Echo::new);
+                try (Serve second = Serve.on(mobula).keep()) {
+                    second.remove("other");
+                }
                 mobula.actor()
                         .name("stopped")
                         .detached()

@@ -180,7 +180,7 @@ final class FaultyService {
         String file = mark.toString();
         var _ = switch (kind) {
             case JAVA ->
-                limited(serve.deployment(kind.name(), Model.class))
+                limited(serve.deployment(kind.name(), Model.class).maxOngoing(16))
                         .post(path + "/answer", String.class, Model::answer)
                         .deploy(() -> new Model(version, file));
             case PYTHON ->

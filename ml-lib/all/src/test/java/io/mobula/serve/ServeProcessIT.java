@@ -122,6 +122,7 @@ class ServeProcessIT {
 
     private Deployment<Model> model() {
         return serve.deployment("model", Model.class)
+                .maxOngoing(16)
                 .post("/answer", Question.class, Model::answer)
                 .post("/slow", Question.class, Model::slow);
     }

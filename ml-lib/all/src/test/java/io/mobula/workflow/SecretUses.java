@@ -144,7 +144,7 @@ public final class SecretUses {
             String answer = assertThrows(
                             IOException.class, HttpCall.postJson(route.toString(), "{\"text\": \"route\"}")::call)
                     .getMessage();
-            assertTrue(answer.contains("route refused ***") && !answer.contains(value), answer);
+            assertTrue(answer.contains("error id") && !answer.contains(value), answer);
         }
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable: each method returns a new value.
  *
- * @param <A> the deployed class. Any class will do; up to {@link #maxOngoing} threads call its methods at the same time
+ * @param <A> the deployed class. Any class will do: it gets one request at a time, unless you raise {@link #maxOngoing}
  */
 public final class Deployment<A> {
     /** Null while a file of deployments is only checked. */
@@ -194,9 +194,9 @@ public final class Deployment<A> {
         return new Deployment<>(cluster, draft.withVariable(variable, ProcessVariables.ofSecret(secret)));
     }
 
-    /** Sets the number of calls that a replica runs at the same time. A batch counts as one call. Default 16. */
+    /** Sets the number of calls that a replica runs at the same time. A batch counts as one call, and so does a stream until it ends. Default 1. Raise it only if the class is thread safe. */
     public Deployment<A> maxOngoing(int calls) {
-        return with(o -> o.setMaxOngoing(atLeast(1, "maxOngoing", calls)));
+        return with(o -> o.maxOngoing = Optional.of(atLeast(1, "maxOngoing", calls)));
     }
 
     /**

@@ -55,7 +55,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         for (RouteKey route : server.routes()) {
             var _ = checked(route.path());
         }
-        return with(o -> o.setServer(server));
+        return with(o -> o.server = Optional.of(server));
     }
 
     Handle<Server.Running> deployServer(Serving serving) {
@@ -158,7 +158,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     }
 
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
-        serving.check(options.choose(factory));
+        serving.check(factory);
         for (RouteDraft route : routes) serving.check(route.body());
         Stream<Facts.Path> entries =
                 Stream.concat(Facts.entryFor(options.keyRule()), Facts.asyncEntry(options.asyncTimeout));
@@ -166,15 +166,16 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();
-        var facts = new Facts(name, type.getName(), options.limits(), paths, model, options.tokenHash, options.rules());
+        var facts =
+                new Facts(name, type.getName(), options.limits(type), paths, model, options.tokenHash, options.rules());
         try (var progress = new DeployLog(name)) {
             progress.stage(() -> "reading its files");
             var blueprints = new Blueprints(
                     name,
-                    Blueprint.of(options.choose(factory)),
+                    Blueprint.of(factory),
                     specs,
                     options.each,
-                    options.maxOngoing,
+                    options.maxOngoing(type),
                     serving.read(name, options.files),
                     options.environment,
                     options.drainTimeout,

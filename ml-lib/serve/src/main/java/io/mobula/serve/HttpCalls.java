@@ -23,6 +23,7 @@ import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
+import io.mobula.serve.routing.RequestErrors;
 import io.mobula.serve.routing.RequestSpan;
 import io.mobula.serve.routing.StreamRelay;
 import io.mobula.serve.routing.SubmittedRequest;
@@ -237,7 +238,10 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         Answer failure = switch (thrown) {
             case TaskTimedOutException e -> Answer.error(504, e.detail());
             case TaskFailedException e -> Failures.of(name(), e.getCause() == null ? e : e.getCause());
-            case ActorException e -> Answer.unavailable(e.detail());
+            case ActorException e when RequestErrors.isOfRouter(e) -> Answer.unavailable(e.detail());
+            case ActorException e ->
+                Failures.logged(503, "The replica was lost", name(), e).retryAfter(Answer.RETRY_AFTER_SECONDS);
+            case TaskLostException e when RequestErrors.isOfRouter(e) -> Failures.logged(500, e.detail(), name(), e);
             case SessionException _ -> Answer.unavailable("The listener is ending. Send the request again");
             case CancellationException _ -> Answer.error(499, "The client has closed the connection");
             case Throwable other -> Failures.of(name(), other);

@@ -25,9 +25,11 @@ import java.util.stream.IntStream;
  *
  * <p>The format's module must be on the class path: {@code mobula-xgboost} or {@code mobula-onnx}.
  *
- * <p>Failure: {@link BadRequest} for a row that does not fit the model. Thread safety: any thread.
+ * <p>Failure: {@link BadRequest} for a row that does not fit the model. Thread safety: any thread, so its default for {@link Deployment#maxOngoing} is 16.
  */
 public final class ModelServer implements AutoCloseable {
+    static final int DEFAULT_MAX_ONGOING = 16;
+
     private final OpenModel<?> model;
 
     /** Opens the model of the replica whose factory is running. */

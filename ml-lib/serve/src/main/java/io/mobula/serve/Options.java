@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.api.ActorFactory;
 import io.mobula.api.resource.Resources;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.HealthLimits;
@@ -8,7 +7,6 @@ import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.KeySource;
-import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.workflow.Mlflow;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +20,9 @@ import java.util.function.Supplier;
 final class Options implements Cloneable {
     int replicas = 1;
     Resources each = Resources.none();
-    int maxOngoing = 16;
-    private boolean isMaxOngoingSet;
+    /** Empty unless the user has chosen it. */
+    Optional<Integer> maxOngoing = Optional.empty();
+
     int maxQueued = 256;
     int retries = 3;
     int batchMax = 32;
@@ -56,11 +55,6 @@ final class Options implements Cloneable {
     /** Gives the {@link StarterName#entryHash} of an entry of a file. */
     Supplier<Optional<String>> entryHash = Optional::empty;
 
-    void setServer(Server program) {
-        server = Optional.of(program);
-        if (!isMaxOngoingSet) maxOngoing = Server.DEFAULT_MAX_ONGOING;
-    }
-
     Options with(Consumer<Options> change) {
         try {
             var copy = (Options) clone();
@@ -71,21 +65,17 @@ final class Options implements Cloneable {
         }
     }
 
-    void setMaxOngoing(int calls) {
-        maxOngoing = calls;
-        isMaxOngoingSet = true;
+    /** Only Mobula's own classes are known to be thread safe. */
+    int maxOngoing(Class<?> type) {
+        if (maxOngoing.isPresent()) return maxOngoing.get();
+        if (server.isPresent()) return Server.DEFAULT_MAX_ONGOING;
+        return type == ModelServer.class ? ModelServer.DEFAULT_MAX_ONGOING : 1;
     }
 
-    /** The factory itself, or the one of its two that fits these options. */
-    ActorFactory<?> choose(ActorFactory<?> factory) {
-        if (!(factory instanceof ProcessOwner.ThreadChoice<?> choice)) return factory;
-        return isMaxOngoingSet ? choice.withMaxOngoing() : choice.byDefault();
-    }
-
-    Facts.Limits limits() {
+    Facts.Limits limits(Class<?> type) {
         return new Facts.Limits(
                 replicas,
-                maxOngoing,
+                maxOngoing(type),
                 maxQueued,
                 retries,
                 batchMax,

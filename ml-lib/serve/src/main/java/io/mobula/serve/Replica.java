@@ -21,6 +21,7 @@ import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.LocalFiles;
 import io.mobula.serve.replica.Metrics;
 import io.mobula.serve.replica.NoTurn;
+import io.mobula.serve.replica.ObjectTurns;
 import io.mobula.serve.replica.ReplicaMemory;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.replica.RunningCalls;
@@ -50,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The actor that holds one object of the user and runs requests on it, on several threads at the same time. It also measures its traffic and can drain. */
+/** The actor that holds one object of the user and runs requests on it, up to {@code maxOngoing} at the same time. It also measures its traffic and can drain. */
 final class Replica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
     private static final int MIB = 1 << 20;
@@ -77,6 +78,7 @@ final class Replica implements AutoCloseable {
     private final HealthLimits limits;
     private final ReplicaMemory memory;
     private final CallSlots slots;
+    private final ObjectTurns turns;
     private final TrialClaim claim;
     private final Optional<Duration> drainTimeout;
     private final Optional<Double> targetMetric;
@@ -100,8 +102,9 @@ final class Replica implements AutoCloseable {
         this.slots = new CallSlots(id, blueprints);
         this.running = new RunningCalls(blueprints.maxOngoing());
         this.limits = blueprints.health().orElse(HealthLimits.DEFAULT);
-        this.claim =
-                blueprints.startsProcess() || blueprints.server().isPresent() ? new TrialClaim() : TrialClaim.OF_JVM;
+        boolean hasProcess = blueprints.startsProcess() || blueprints.server().isPresent();
+        this.claim = hasProcess ? new TrialClaim() : TrialClaim.OF_JVM;
+        this.turns = hasProcess || blueprints.maxOngoing() > 1 ? ObjectTurns.NONE : ObjectTurns.oneAtATime();
         this.drainTimeout = blueprints.drainTimeout();
         this.targetMetric = blueprints.targetMetric();
         ClassLoader loader = programsClasses();
@@ -283,7 +286,13 @@ final class Replica implements AutoCloseable {
      */
     private <R extends @Nullable Object> R metered(
             RunningCalls.Kind kind, int count, ToIntFunction<R> failures, Callable<R> work) {
-        return slots.run(() -> meteredInSlot(kind, count, failures, work));
+        return slots.run(() -> {
+            try {
+                return turns.run(() -> meteredInSlot(kind, count, failures, work));
+            } catch (Exception e) {
+                throw Sneaky.rethrown(e);
+            }
+        });
     }
 
     private <R extends @Nullable Object> R meteredInSlot(
@@ -347,7 +356,7 @@ final class Replica implements AutoCloseable {
         String unhealthy = "";
         if (user instanceof HealthCheck check && !finished.get()) {
             try {
-                check.check();
+                turns.check(check);
             } catch (Exception e) {
                 Failures.rethrowIfLost(e);
                 LOG.warn("Replica {} failed its health check", id, e);

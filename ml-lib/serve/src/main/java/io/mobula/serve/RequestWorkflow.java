@@ -1,7 +1,5 @@
 package io.mobula.serve;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
@@ -12,6 +10,7 @@ import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.openai.OpenAiErrors;
+import io.mobula.serve.replica.Failures;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestCipher;
@@ -32,7 +31,6 @@ import java.util.concurrent.ExecutionException;
  */
 record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
     private static final Duration QUEUE_PAUSE = Duration.ofSeconds(Answer.RETRY_AFTER_SECONDS);
-    private static final int MAX_SHOWN_BYTES = 1_000;
 
     /** Fails the run with an answer, which the client can still fetch. */
     static final class RequestFailed extends RuntimeException {
@@ -41,9 +39,17 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
         @SuppressWarnings("serial") // it travels by Mobula's codec
         private final Answer answer;
 
+        /** The run's viewers can read the message, so it has nothing of the answer's body. */
         RequestFailed(Answer answer) {
-            super("The request got status " + answer.status() + ": "
-                    + new String(answer.body(), 0, Math.min(answer.body().length, MAX_SHOWN_BYTES), UTF_8));
+            this(
+                    answer,
+                    answer.header(Failures.ERROR_ID)
+                            .map(id -> "error id " + id)
+                            .orElse("its client can fetch the answer"));
+        }
+
+        RequestFailed(Answer answer, String reason) {
+            super("The request got status " + answer.status() + ": " + reason);
             this.answer = encrypted(answer);
         }
 
@@ -124,9 +130,9 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
         }
 
         private RequestFailed removed() {
-            return new RequestFailed(Answer.error(
-                    410,
-                    "Deployment " + request.deployment() + " or this route of it was removed before the request ran"));
+            String reason =
+                    "Deployment " + request.deployment() + " or this route of it was removed before the request ran";
+            return new RequestFailed(Answer.error(410, reason), reason);
         }
     }
 }

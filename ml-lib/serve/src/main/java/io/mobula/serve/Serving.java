@@ -355,12 +355,15 @@ final class Serving implements Serve {
         }
         // A step keeps a deployment for the later steps of the same program.
         if (names.isEmpty() || StepContext.find().isPresent() || !FunctionCheck.isEmbedded(mobula)) return;
-        for (String name : names) RunStorage.of(namespace).nameAtEnd("Kept deployments", name, () -> has(name));
+        for (String name : names) RunStorage.of(namespace).nameAtEnd("Kept deployments", name, () -> isDeployed(name));
     }
 
-    private boolean has(String deployment) {
-        synchronized (lock) {
-            return deployed.containsValue(deployment);
+    /** Another {@code Serve} may have removed it. */
+    private boolean isDeployed(String name) {
+        try {
+            return controller.call(c -> c.state(name)).get().isPresent();
+        } catch (MobulaException ended) {
+            return !(ended instanceof ActorDiedException); // the controller ends with its last deployment
         }
     }
 

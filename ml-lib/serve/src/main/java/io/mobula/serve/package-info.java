@@ -45,7 +45,7 @@
  * <h2>Rules</h2>
  *
  * <ul>
- *   <li><b>The class must be thread safe</b>, because a replica runs up to {@code maxOngoing} calls at the same time.
+ *   <li><b>A replica runs one request at a time.</b> If the class is thread safe, raise {@code maxOngoing}.
  *   <li><b>A request runs at least once</b>: if its replica is lost, another one gets it. {@code maxRetries(0)} prevents
  *       that.
  *   <li><b>Closing a {@link io.mobula.serve.Serve} removes its deployments</b>, unless you have called

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class DeliveryContract extends ContractFixture {
     @Test
     void aReplicaThatDiesIsReplacedAndItsRequestsAreAnsweredByOthers() throws Exception {
-        adder().replicas(2).deploy(() -> new Adder(1));
+        adder().replicas(2).maxOngoing(16).deploy(() -> new Adder(1));
         var answers = new ArrayList<CompletableFuture<HttpResponse<String>>>();
         for (int i = 0; i < 8; i++) answers.add(sendAsync("/held", "{\"x\":1,\"y\":2}"));
         until(() -> gate.entered() >= 8); // the requests of a replica that stalls run twice

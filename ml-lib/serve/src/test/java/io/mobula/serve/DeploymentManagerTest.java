@@ -22,7 +22,7 @@ class DeploymentManagerTest {
     private final Mobula serving = new LocalMobula().withNamespace(Serve.NAMESPACE);
 
     private static final Facts FACTS =
-            new Facts("model", Model.class.getName(), new Options().limits(), List.of(), Optional.empty());
+            new Facts("model", Model.class.getName(), new Options().limits(Model.class), List.of(), Optional.empty());
 
     private boolean isThere(String replica) {
         return serving.find(Replica.class, Starter.actor(replica)).isPresent();

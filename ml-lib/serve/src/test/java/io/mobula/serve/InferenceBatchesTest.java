@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,8 +25,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Batches across clients for the inference protocol. */
+@ExtendWith(ErrorLog.class)
 class InferenceBatchesTest extends ServeFixture {
     @Override
     Mobula connect() {
@@ -98,7 +101,7 @@ class InferenceBatchesTest extends ServeFixture {
         var sum = new JsonRoute.Inference(
                 "m", ModelSignature.none(), _ -> InferResponse.of(Tensor.int32("sum", new long[] {1}, 3)), true);
         String answer = answers(sum, List.of(numbers(1, 2))).getFirst();
-        assertTrue(answer.startsWith("500") && answer.contains("[1] for inputs with 2 rows"), answer);
+        assertOnlyLogged("[1] for inputs with 2 rows", answer);
         assertThrows(
                 IllegalArgumentException.class,
                 () -> serve.deployment("m", Adder.class)

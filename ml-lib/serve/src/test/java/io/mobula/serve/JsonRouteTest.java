@@ -1,16 +1,12 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.read.ListAppender;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.http.Answer;
-import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonInput;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -25,12 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests the answers of JSON routes to valid and invalid requests. */
+@ExtendWith(ErrorLog.class)
 class JsonRouteTest {
     enum Kind {
         FLAT,
@@ -207,22 +204,9 @@ class JsonRouteTest {
 
     @Test
     void theStackOfAFailureIsLoggedWithItsErrorId() {
-        var log = (Logger) LoggerFactory.getLogger(Failures.class);
-        var logged = new ListAppender<ILoggingEvent>();
-        logged.start();
-        log.addAppender(logged);
-        String answer;
-        try {
-            answer = text(send(input -> Integer.parseInt((String) input), String.class, "\"x\""));
-        } finally {
-            log.detachAppender(logged);
-        }
-        String id = answer.substring(answer.indexOf("error id "), answer.lastIndexOf(')'));
-        String stack = List.copyOf(logged.list).stream()
-                .filter(event -> event.getFormattedMessage().endsWith(id))
-                .map(event -> ThrowableProxyUtil.asString(event.getThrowableProxy()))
-                .findFirst()
-                .orElseThrow();
+        String answer = text(send(input -> Integer.parseInt((String) input), String.class, "\"x\""));
+        assertOnlyLogged("For input string", answer);
+        String stack = ErrorLog.of(answer);
         assertTrue(stack.startsWith("java.lang.NumberFormatException") && stack.contains("JsonRouteTest"), stack);
         assertFalse(stack.contains("java.lang.reflect."), stack);
     }
@@ -246,10 +230,11 @@ class JsonRouteTest {
     @Test
     void numbersThatJsonCannotSayAreNotTurnedIntoText() {
         String one = text(send(_ -> new Score("a", new double[] {1, Double.NaN}, 1), String.class, "\"x\""));
-        assertTrue(one.startsWith("500 ") && one.contains("\\\"all") && one.contains("NaN"), one);
+        assertOnlyLogged("Field \"all", one);
+        assertOnlyLogged("NaN", one);
         String other = text(send(
                 _ -> new Score("a", new double[0], Map.of("loss", Float.POSITIVE_INFINITY)), String.class, "\"x\""));
-        assertTrue(other.contains("Field \\\"more.loss\\\" of the answer"), other);
+        assertOnlyLogged("Field \"more.loss\" of the answer", other);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,8 +23,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Requests with keys, objects of keys, and scaling by a metric, in an embedded session. */
+@ExtendWith(ErrorLog.class)
 class KeysTest extends SharedServeFixture {
     private static final List<String> EVENTS = new CopyOnWriteArrayList<>();
     private static final Semaphore GATE = new Semaphore(0);
@@ -136,7 +139,7 @@ class KeysTest extends SharedServeFixture {
     @Test
     void aSlowLoadRunsOnceOutlivesItsFirstRequestAndHoldsUpNoOtherKey() {
         ObjectRef<String> shared = mobula.put("!");
-        Handle<Model> handle = models(2).deploy(() -> {
+        Handle<Model> handle = models(2).maxOngoing(16).deploy(() -> {
             var model = new Model();
             EVENTS.add(shared.get());
             return model;
@@ -156,10 +159,10 @@ class KeysTest extends SharedServeFixture {
     void anObjectThatCannotBeCreatedFailsOnlyItsOwnRequests() throws Exception {
         Handle<Model> handle = models(2).deploy(Model::new);
         assertEquals("200 \"a\"", ask("POST /key", "{}", "X-Model", "a"));
-        assertHas(
-                "The object of key \\\"broken\\\" could not be created: java.io.IOException: no such file",
+        assertOnlyLogged(
+                "The object of key \"broken\" could not be created: java.io.IOException: no such file",
                 ask("POST /key", "{}", "X-Model", "broken"));
-        assertHas("does not fit into the memory", ask("POST /key", "{}", "X-Model", "huge"));
+        assertOnlyLogged("does not fit into the memory", ask("POST /key", "{}", "X-Model", "huge"));
         assertEquals("400 {\"error\":\"No such model\"}", ask("POST /key", "{}", "X-Model", "unknown"));
         assertEquals("200 \"a\"", ask("POST /key", "{}", "X-Model", "a"));
         assertEquals(List.of("+a", "+broken", "+huge", "+unknown"), EVENTS);

@@ -133,7 +133,7 @@ class LanguageModelsTest extends SharedServeFixture {
             long pid = Long.parseLong(begun.toString(UTF_8).replaceFirst("(?s).*X-Pid: (\\d+).*", "$1"));
             ProcessHandle.of(pid).orElseThrow().destroyForcibly();
             String rest = new String(client.getInputStream().readAllBytes(), UTF_8);
-            assertHas("data: {\"error\":{\"message\":\"The answer broke off: ", rest);
+            assertHas("data: {\"error\":{\"message\":\"The answer broke off (error id ", rest);
             assertTrue(rest.endsWith("\"code\":null}}\n\n\r\n"), rest);
         } finally {
             serve.remove("dying");

@@ -71,13 +71,13 @@ abstract class RequestContract extends ServeFixture {
     }
 
     @Test
-    void aFailureOfUserCodeIsReportedWithAnIdAndWithoutAStack() throws Exception {
+    void aFailureOfUserCodeIsReportedWithAnIdAndWithoutItsText() throws Exception {
         adder().deploy(() -> new Adder(1));
         HttpResponse<String> response = send(post("/fail", "{\"x\":1,\"y\":2}"));
         String id = response.headers().firstValue("X-Error-Id").orElseThrow();
         assertEquals(500, response.statusCode());
         assertEquals(
-                "{\"error\":\"IllegalStateException: cannot add 1 (error id " + id + ")\"}",
+                "{\"error\":\"The request failed (error id " + id + ")\"}",
                 response.body().replaceFirst("; on a cluster, see `mobula logs actor-\\w+`", ""));
     }
 

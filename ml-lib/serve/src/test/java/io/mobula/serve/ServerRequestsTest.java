@@ -189,7 +189,7 @@ class ServerRequestsTest extends SharedServeFixture {
     @Test
     void aBrokenAnswerOfALivingServerFailsOnlyItsRequest() throws Exception {
         long pid = TinyServer.pid(http.send(at("/").build(), BodyHandlers.ofString()));
-        assertHas("502 {\"error\":\"The server python3 gave no complete answer: it has closed", ask("GET /drop", ""));
+        assertHas("502 {\"error\":\"The server gave no complete answer (error id ", ask("GET /drop", ""));
         assertHas("its answer is not valid HTTP", ask("GET /garbage", ""));
         assertThrows(IOException.class, () -> ask("POST /cut", ""));
         assertEquals(pid, TinyServer.pid(http.send(at("/").build(), BodyHandlers.ofString())));

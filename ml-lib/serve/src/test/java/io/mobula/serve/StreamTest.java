@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -22,9 +23,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Answers that stream, on an embedded node. Plain sockets show the exact bytes. */
 @Timeout(120)
+@ExtendWith(ErrorLog.class)
 class StreamTest extends ServeFixture {
     record Ask(int count, int size) {}
 
@@ -61,6 +64,7 @@ class StreamTest extends ServeFixture {
 
     private Deployment<Talker> talker() {
         return serve.deployment("talker", Talker.class)
+                .maxOngoing(16)
                 .postStream("/count", Ask.class, Talker::count)
                 .postStream("/flood", Ask.class, Talker::flood);
     }
@@ -118,7 +122,8 @@ class StreamTest extends ServeFixture {
         assertEquals(500, send(post("/count", "{\"count\":0,\"size\":-1}")).statusCode());
         try (Socket socket = open(request("/count", 1, -1, "1.1"))) {
             String all = rest(socket);
-            assertTrue(all.contains("event: error\ndata: {\"error\":\"IllegalStateException: out of words"), all);
+            assertTrue(all.contains("event: error\ndata: {\"error\":\"The request failed"), all);
+            assertOnlyLogged("out of words", all);
             assertFalse(all.endsWith("\r\n0\r\n\r\n"), "the answer must look incomplete");
         }
     }

@@ -1,13 +1,16 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Emitter;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.RunStatus;
+import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -21,11 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Requests with {@code Prefer: respond-async}, which are kept as runs. */
+@ExtendWith(ErrorLog.class)
 class SubmittedRequestsTest extends SharedServeFixture {
     private static final String TOKEN = "0123456789abcdef";
     private static final String[] SUBMIT = {"Authorization", "Bearer " + TOKEN, "Prefer", "respond-async"};
@@ -160,7 +165,12 @@ class SubmittedRequestsTest extends SharedServeFixture {
     @Test
     void aFailureOfTheRouteFailsTheRunAndARefusalDoesNot() throws Exception {
         Receipt failed = submit("POST /slow", "\"fail\"");
-        assertHas("500 {\"error\":\"IllegalStateException: broken (error id", fetch(failed));
+        assertHas("500 {\"error\":\"The request failed (error id", fetch(failed));
+        String shown = assertThrows(WorkflowException.class, failed.run::result)
+                .getCause()
+                .getMessage();
+        assertTrue(shown.matches("The request got status 500: error id \\w+"), shown);
+        assertOnlyLogged("broken", shown);
         assertEquals(RunStatus.State.FAILED, failed.run.status().state());
         assertEquals(1, FAILURES.get());
         Receipt refused = submit("POST /slow", "\"bad\"");

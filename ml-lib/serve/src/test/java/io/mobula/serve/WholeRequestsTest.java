@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,10 +21,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Routes that see the whole request, or choose the status and the headers of their answer. */
+@ExtendWith(ErrorLog.class)
 class WholeRequestsTest extends SharedServeFixture {
     private static final String TOKEN = "0123456789abcdef";
 
@@ -194,7 +197,7 @@ class WholeRequestsTest extends SharedServeFixture {
     void anAnswerThatHttpCannotCarryFails(String target, String message) throws Exception {
         String answer = ask("GET /status/" + target, "");
         assertHas("500 {", answer);
-        assertHas(message, answer);
+        assertOnlyLogged(message, answer);
     }
 
     @Test
@@ -235,7 +238,7 @@ class WholeRequestsTest extends SharedServeFixture {
     @Test
     void aStreamWhoseElementsDoNotFitItsHeadBreaksOff() throws Exception {
         assertHas("500 {", ask("GET /stream/200/whole/more", ""));
-        assertHas("must be the first element", raw("GET /stream/200/a/head"));
+        assertOnlyLogged("must be the first element", raw("GET /stream/200/a/head"));
         assertFalse(raw("GET /stream/200/csv/bytes/text").endsWith("0||"));
     }
 

@@ -44,7 +44,7 @@ public record ReplicaPlan(
 
     /** @param deployment already has the routes and the model */
     public Handle<PythonModel> deploy(Deployment<PythonModel> deployment) {
-        return deployment.deploy(new ProcessOwner.ThreadChoice<PythonModel>(this::startInTurns, this::start));
+        return deployment.deploy(this::start);
     }
 
     @Override
@@ -54,18 +54,19 @@ public record ReplicaPlan(
 
     private PythonModel start() throws InterruptedException {
         var replica = (RunningFactory) ReplicaContext.current();
-        return new ReplicaProcess(this, replica, settings(replica, false));
+        return new ReplicaProcess(this, replica, settings(replica, replica.maxOngoing()));
     }
 
-    /** Only one method without {@code async} runs at a time. */
+    /** The factory of a stored deployment whose owner has not chosen its {@code maxOngoing}. */
+    @SuppressWarnings({"unused", "UnusedMethod"})
     private PythonModel startInTurns() throws InterruptedException {
         var replica = (RunningFactory) ReplicaContext.current();
         replica.calls().takeTurns();
-        return new ReplicaProcess(this, replica, settings(replica, true));
+        return new ReplicaProcess(this, replica, settings(replica, 1));
     }
 
     /** The second argument of Python's {@code Replica}. */
-    private Map<String, Object> settings(RunningFactory replica, boolean takesTurns) {
+    private Map<String, Object> settings(RunningFactory replica, int maxOngoing) {
         var files = new TreeMap<String, String>();
         replica.files().forEach((name, path) -> files.put(name, path.toString()));
         List<String> folders = Optional.ofNullable(files.get(model.orElse(REGISTERED))).stream()
@@ -78,7 +79,6 @@ public record ReplicaPlan(
                 "arguments", arguments,
                 "routes", methods,
                 "per_key", replica.hasKeys(),
-                "takes_turns", takesTurns,
-                "max_ongoing", replica.maxOngoing());
+                "max_ongoing", maxOngoing);
     }
 }

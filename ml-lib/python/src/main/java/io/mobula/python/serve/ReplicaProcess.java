@@ -132,7 +132,7 @@ final class ReplicaProcess
         }
     }
 
-    /** A client may get this text. The replica's output has the place of the crash. */
+    /** The status of the deployment shows this text. The replica's output has the place of the crash. */
     private static String withoutPlace(String why) {
         return why.replaceFirst("(?s) in File \".*", "");
     }

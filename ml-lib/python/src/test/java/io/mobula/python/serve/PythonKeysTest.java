@@ -1,5 +1,6 @@
 package io.mobula.python.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import io.mobula.python.PythonModel;
 import io.mobula.python.PythonService;
 import io.mobula.serve.Autoscaling;
 import io.mobula.serve.Deployment;
+import io.mobula.serve.ErrorLog;
 import io.mobula.serve.Handle;
 import io.mobula.serve.ServeException;
 import java.io.IOException;
@@ -16,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Python classes with an object for each key, and with a metric. */
 @Timeout(120)
+@ExtendWith(ErrorLog.class)
 class PythonKeysTest extends ServingFixture {
     private static final Path CODE = Path.of("src/test/resources/serving");
 
@@ -50,7 +54,7 @@ class PythonKeysTest extends ServingFixture {
         assertEquals(
                 "400 {\"error\":\"No such tenant\"}",
                 post("/greet?tenant=unknown", "{}").join());
-        assertHas("MemoryError", post("/greet?tenant=huge", "{}").join());
+        assertOnlyLogged("MemoryError", post("/greet?tenant=huge", "{}").join());
         assertEquals(
                 "200 \"+a +я -a +bc -я +unknown +huge\"",
                 post("/events?tenant=bc", "{}").join());

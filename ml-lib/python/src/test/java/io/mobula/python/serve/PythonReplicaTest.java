@@ -1,5 +1,6 @@
 package io.mobula.python.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,6 +11,7 @@ import io.mobula.python.Python;
 import io.mobula.python.PythonModel;
 import io.mobula.python.PythonService;
 import io.mobula.serve.Deployment;
+import io.mobula.serve.ErrorLog;
 import io.mobula.serve.Handle;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeException;
@@ -32,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Python classes as replicas, from Java and from a file. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(ErrorLog.class)
 class PythonReplicaTest extends ServingFixture {
     private static final Path CODE = Path.of("src/test/resources/serving");
     private static final String FILE = """
@@ -89,9 +93,9 @@ class PythonReplicaTest extends ServingFixture {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             /half    | application/json | {"n": 4}     | 200 {half:2}
             /half    | application/json | {"n": 3}     | 400 {error:3 is odd}
-            /half    | application/json | {}           | 500 {error:PythonException: KeyError: 'n'}
-            /half    | application/json | "exit"       | 500 {error:PythonException: SystemExit: 3}
-            /half    | application/json | "nan"        | 500 {error:PythonException: TypeError: The answer cannot be written as JSON
+            /half    | application/json | {}           | 500 KeyError: 'n'
+            /half    | application/json | "exit"       | 500 SystemExit: 3
+            /half    | application/json | "nan"        | 500 TypeError: The answer cannot be written as JSON
             /half    | application/json | NaN          | 400 {error:Malformed JSON
             /half    | text/plain       | 4            | 415 {error:This route takes application/json, not text/plain}
             /halves  | application/json | {"n": 4}     | 200 {half:2,of:1}
@@ -100,11 +104,12 @@ class PythonReplicaTest extends ServingFixture {
             /sizes   | audio/wav        | abc          | 200 3
             /upload  | application/x-www-form-urlencoded | note=a+b | 200 [a b,null]
             /upload  | application/x-www-form-urlencoded | a=b      | 400 {error:Field note is missing}
-            /letters | application/json | "x"          | 500 {error:PythonException: KeyError: 'x'}
+            /letters | application/json | "x"          | 500 KeyError: 'x'
             """)
     void theAnnotationOfAMethodChoosesItsBody(String path, String type, String body, String expected) {
-        String answer = plain(post(path, type, body).join());
-        assertTrue(answer.startsWith(expected), answer);
+        String answer = post(path, type, body).join();
+        if (expected.startsWith("500 ")) assertOnlyLogged(expected.substring(4), answer);
+        else assertTrue(plain(answer).startsWith(expected), answer);
     }
 
     @ParameterizedTest
@@ -136,10 +141,10 @@ class PythonReplicaTest extends ServingFixture {
     @Test
     void aBatchNeedsOneResultForEachInput() {
         assertEquals("200 7", post("/flat", "[7]").join());
-        String many = post("/flat", "[7, 8]").join();
-        assertTrue(many.startsWith("500") && many.contains("returned 2 results for a batch of 1"), many);
-        String few = post("/flat", "[]").join();
-        assertTrue(few.startsWith("500") && few.contains("returned 0 results for a batch of 1"), few);
+        assertOnlyLogged(
+                "returned 2 results for a batch of 1", post("/flat", "[7, 8]").join());
+        assertOnlyLogged(
+                "returned 0 results for a batch of 1", post("/flat", "[]").join());
     }
 
     @Test
@@ -183,7 +188,7 @@ class PythonReplicaTest extends ServingFixture {
             socket.getInputStream().transferTo(received);
         }
         String answer = plain(received.toString(StandardCharsets.UTF_8));
-        assertTrue(answer.endsWith("2\n{error:PythonException: KeyError: 'x'}\n"), answer);
+        assertTrue(answer.endsWith("2\n{error:The request failed}\n"), answer);
         assertThrows(IOException.class, () -> http.send(request.build(), HttpResponse.BodyHandlers.ofString()));
     }
 
@@ -216,7 +221,8 @@ class PythonReplicaTest extends ServingFixture {
 
         var _ = shop.post("/once", "crash_once").deploy(named("once").retries(0));
         String answer = post("/once", "7").join();
-        assertTrue(answer.startsWith("503") && answer.contains("signal 6") && !answer.contains("shop.py"), answer);
+        assertTrue(answer.startsWith("503"), answer);
+        assertOnlyLogged("signal 6", answer);
     }
 
     @Test

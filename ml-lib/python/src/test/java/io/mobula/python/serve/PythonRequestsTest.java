@@ -1,11 +1,13 @@
 package io.mobula.python.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.python.Python;
 import io.mobula.python.PythonModel;
+import io.mobula.serve.ErrorLog;
 import io.mobula.serve.ServeException;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -16,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Python methods with path parameters, whole requests, and their own status and headers. */
 @Timeout(120)
+@ExtendWith(ErrorLog.class)
 class PythonRequestsTest extends ServingFixture {
     private static final Path CODE = Path.of("src/test/resources/serving");
     private static final String FILE = """
@@ -84,13 +88,14 @@ class PythonRequestsTest extends ServingFixture {
             POST /batch/1                   | 5       | 201 5
             GET /header?name=X-A&value=b    | ''      | 200 "a,b"
             GET /header?name=Content-Type&value=text/csv | '' | 200 a,b
-            GET /header?name=X-A&value=a%0Ab | ''     | 500 {"error":"IllegalArgumentException: The value of the header X-A has the character U+000A
-            GET /header?name=Connection&value=close | '' | 500 {"error":"IllegalArgumentException: Only the listener sets
+            GET /header?name=X-A&value=a%0Ab | ''     | 500 The value of the header X-A has the character U+000A
+            GET /header?name=Connection&value=close | '' | 500 Only the listener sets
             GET /lines/0                    | ''      | 404 {"error":"none"}
             """)
     void eachParameterHasItsSource(String request, String body, String start) {
         String answer = send(request(request, body).header("X-User", "ada")).join();
-        assertTrue(answer.startsWith(start), answer);
+        if (start.startsWith("500 ")) assertOnlyLogged(start.substring(4), answer);
+        else assertTrue(answer.startsWith(start), answer);
     }
 
     @Test

@@ -15,39 +15,51 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ReplicaThreadsTest extends ServingFixture {
     @Test
-    void threadsMeetInAnObjectOnlyIfItsDeploymentSetsMaxOngoing(@TempDir Path folder) throws IOException {
+    void requestsMeetInAnObjectOnlyIfItsDeploymentSetsMaxOngoing(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("room.py"), """
-                import asyncio, threading
+                import asyncio, threading, time
                 class Room:
                     def __init__(self):
-                        self.both, self.waiting = threading.Barrier(2), []
+                        self.both, self.name = threading.Barrier(2), None
                     def meet(self, seconds):
                         try:
                             self.both.wait(seconds)
                             return "met"
                         except threading.BrokenBarrierError:
                             return "alone"
-                    async def meet_later(self, _):
-                        self.waiting.append(1)
-                        while len(self.waiting) < 2:
-                            await asyncio.sleep(0.01)
-                        return "met"
+                    async def later(self, name):
+                        self.name = name
+                        await asyncio.sleep(0.1)
+                        return self.name
+                    def words(self, name):
+                        self.name = name
+                        for _ in range(30):
+                            time.sleep(0.02)
+                            yield self.name
+                    def check_health(self):
+                        self.name = "check"
                 """);
         var room = Python.project(folder, "python3").service("room:Room");
         var _ = room.post("/plain", "meet")
-                .post("/async", "meet_later")
+                .post("/async", "later")
+                .postStream("/words", "words")
                 .deploy(serve.deployment("plain", PythonModel.class));
         var _ = room.post("/threads", "meet")
                 .deploy(serve.deployment("threads", PythonModel.class).maxOngoing(16));
 
-        assertEquals(List.of("200 \"alone\"", "200 \"alone\""), twice("/plain", "0.5"));
-        assertEquals(List.of("200 \"met\"", "200 \"met\""), twice("/async", "0"));
-        assertEquals(List.of("200 \"met\"", "200 \"met\""), twice("/threads", "100"));
+        assertEquals(List.of("200 \"alone\"", "200 \"alone\""), together("/plain", "0.5", "0.5"));
+        assertEquals(List.of("200 1", "200 2"), together("/async", "1", "2"));
+        assertEquals(
+                List.of(
+                        "200 " + "1\n".repeat(30).strip(),
+                        "200 " + "2\n".repeat(30).strip()),
+                together("/words", "1", "2"));
+        assertEquals(List.of("200 \"met\"", "200 \"met\""), together("/threads", "100", "100"));
     }
 
-    private List<String> twice(String path, String json) {
-        var first = post(path, json);
-        var second = post(path, json);
+    private List<String> together(String path, String one, String other) {
+        var first = post(path, one);
+        var second = post(path, other);
         return List.of(first.join().strip(), second.join().strip());
     }
 }

@@ -350,9 +350,7 @@ public final class Dispatcher<T> {
     }
 
     private RequestQueue<T> queue(Ticket<T> ticket, TargetPool pool, long nowNanos) {
-        Target preferred = ticket.key.isEmpty()
-                ? null
-                : KeyAffinity.choose(ticket.key.get(), pool.targets(), limits.maxOngoing(), nowNanos);
+        Target preferred = ticket.key.isEmpty() ? null : KeyAffinity.choose(ticket.key.get(), pool.targets(), nowNanos);
         if (queues.size() >= MAX_QUEUES) queues.values().removeIf(queue -> queue.tickets.isEmpty());
         return queues.computeIfAbsent(
                 new QueueKey(ticket.group, pool, preferred),

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A request waits for a full replica that is within the bound. If it took the next free replica instead, a busy deployment would ignore all keys.
  *
- * <p>Source: Mirrokni, Thorup and Zadimoghaddam, "Consistent Hashing with Bounded Loads". Here the bound follows the least busy replica instead of the mean, so that no request begins to wait while a replica is idle.
+ * <p>Source: Mirrokni, Thorup and Zadimoghaddam, "Consistent Hashing with Bounded Loads". Here the bound follows the least busy replica instead of the mean, so that a busy key cannot leave other replicas idle for long.
  */
 final class KeyAffinity {
     /** The largest load that a replica may have beside an idle one. */
@@ -23,11 +23,11 @@ final class KeyAffinity {
     private KeyAffinity() {}
 
     /** Returns the replica for a new request; null if there is no replica. */
-    static @Nullable Target choose(RoutingKey key, List<Target> replicas, int maxOngoing, long nowNanos) {
+    static @Nullable Target choose(RoutingKey key, List<Target> replicas, long nowNanos) {
         int least = Integer.MAX_VALUE;
         for (Target replica : replicas) if (!replica.isAvoided(nowNanos)) least = Math.min(least, replica.load());
         boolean allAvoided = least == Integer.MAX_VALUE;
-        double bound = Math.min(maxOngoing, MAX_LEAD_CALLS) + 1.5 * least;
+        double bound = MAX_LEAD_CALLS + 1.5 * least;
         Target best = null;
         for (Target replica : replicas) {
             if (allAvoided || (!replica.isAvoided(nowNanos) && replica.load() < bound))

@@ -1,6 +1,5 @@
 package io.mobula.serve.replica;
 
-import io.mobula.api.error.CodedException;
 import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.LostProcess;
@@ -21,8 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLoggerFactory;
 
-/** Turns exceptions of user code into HTTP answers. The client gets the message and an error id; the log gets the stack trace with the same id. */
+/** Turns exceptions of user code into HTTP answers. The client gets only an error id, because a message may contain a password or another client's data. The log gets the exception with the same id. */
 public final class Failures {
+    /** The header of an answer that has an error id. */
+    public static final String ERROR_ID = "X-Error-Id";
+
     private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
     private Failures() {}
@@ -54,14 +56,19 @@ public final class Failures {
         boolean endedWait = e instanceof TaskCancelledException || e instanceof WaitInterruptedException;
         if (endedWait && RunningActor.cancellation().getAsBoolean())
             return Answer.error(503, route + " was interrupted");
+        return logged(500, "The request failed", route, e);
+    }
+
+    /**
+     * Logs an exception under a new error id, and returns an answer with that id.
+     *
+     * @param summary a fixed text for the client
+     */
+    public static Answer logged(int status, String summary, String route, Throwable e) {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-        Throwable printable = PrintableError.of(e);
-        log(route, id, Stacks.trim(printable));
-        String message = printable.getMessage() == null ? "" : ": " + masked(printable.getMessage());
-        // The further lines of Mobula's own messages are for the log, such as a traceback of Python.
-        if (e instanceof CodedException) message = message.lines().findFirst().orElse("");
-        return Answer.error(500, e.getClass().getSimpleName() + message + " (error id " + id + logHint() + ")")
-                .with("X-Error-Id", id);
+        log(route, id, Stacks.trim(PrintableError.of(e)));
+        return Answer.error(status, summary + " (error id " + id + logHint() + ")")
+                .with(ERROR_ID, id);
     }
 
     /** The answer to a client whose request made the user's code fail. */

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,13 @@ public final class KeyedObjects implements HealthCheck, ScalingMetric, ProcessOw
     @Override
     public Optional<RouteSchema> schemaOf(RouteKey route) {
         return host.orElse(null) instanceof RouteSchema.Source process ? process.schemaOf(route) : Optional.empty();
+    }
+
+    /** Whether a loaded object has a health check. */
+    boolean hasChecks() throws Exception {
+        var found = new AtomicBoolean();
+        slots.forEach(object -> found.compareAndSet(false, object instanceof HealthCheck));
+        return found.get();
     }
 
     @Override

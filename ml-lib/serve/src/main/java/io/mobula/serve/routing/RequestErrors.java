@@ -13,6 +13,11 @@ import java.util.Map;
 
 /** The exceptions with which a router ends requests that got no answer. */
 public record RequestErrors(String deployment, int maxQueued) {
+    /** Whether this class has worded the failure. Other failures may quote the user's code, so no client may read them. */
+    public static boolean isOfRouter(MobulaException failure) {
+        return failure.context().containsKey("deployment");
+    }
+
     public MobulaException timedOut(Duration limit) {
         return new TaskTimedOutException(
                 ErrorCode.TASK_TIMED_OUT,

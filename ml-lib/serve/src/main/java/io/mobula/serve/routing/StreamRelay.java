@@ -10,6 +10,7 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Chunks;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.StreamHead;
+import io.mobula.serve.replica.Failures;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -198,7 +199,7 @@ public final class StreamRelay implements Relay {
                     "The next element did not come within " + timeout.toMillis()
                             + " ms, the timeout of the deployment"));
         } catch (MobulaException lost) {
-            return Optional.of(Answer.error(503, "The answer broke off: " + lost.detail()));
+            return Optional.of(Failures.logged(503, "The answer broke off", "A stream", lost));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.openai.TokenMeter;
+import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.ProcessOwner;
 import io.mobula.serve.util.RunningActor;
@@ -141,8 +142,9 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
             if (request.hasBegun() && RunningActor.cancellation().getAsBoolean()) return Ending.LEFT;
             if (Thread.interrupted()) throw new InterruptedException();
             checkListening();
-            String why = "The server " + process.program() + " gave no complete answer: " + broken.getMessage();
-            return new Ending(Optional.of(Answer.error(502, why)), true);
+            String server = "The server " + process.program();
+            return new Ending(
+                    Optional.of(Failures.logged(502, "The server gave no complete answer", server, broken)), true);
         }
     }
 

@@ -12,6 +12,7 @@ import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.http.StreamHead;
 import io.mobula.serve.http.Tunnel;
 import io.mobula.serve.openai.OpenAiErrors;
+import io.mobula.serve.replica.Failures;
 import io.mobula.serve.routing.Relay;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -187,7 +188,7 @@ public final class ServerRelay implements Relay {
             return Optional.of(Answer.error(
                     504, "The answer paused for " + timeout.toMillis() + " ms, the timeout of the deployment"));
         } catch (MobulaException lost) {
-            return Optional.of(Answer.error(503, "The answer broke off: " + lost.detail()));
+            return Optional.of(Failures.logged(503, "The answer broke off", "A stream", lost));
         }
     }
 

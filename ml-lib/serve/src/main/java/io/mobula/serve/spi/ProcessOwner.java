@@ -1,6 +1,5 @@
 package io.mobula.serve.spi;
 
-import io.mobula.api.ActorFactory;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -16,14 +15,6 @@ public interface ProcessOwner {
         /** A digest of the model, if that is an object and no file. */
         default Optional<String> modelVersion() {
             return Optional.empty();
-        }
-    }
-
-    /** Two factories, for a class that several threads may enter only if its deployment sets {@code maxOngoing}. */
-    record ThreadChoice<A>(ActorFactory<A> byDefault, ActorFactory<A> withMaxOngoing) implements ActorFactory<A> {
-        @Override
-        public A create() throws Exception {
-            return byDefault.create();
         }
     }
 

@@ -148,15 +148,22 @@ class KeyAffinityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 16, 256})
+    @ValueSource(ints = {16, 256})
     void oneKeyGoesToASecondReplicaBeyondTheBound(int maxOngoing) {
         var world = new World(1, FOUR, maxOngoing);
-        int lead = Math.min(maxOngoing, KeyAffinity.MAX_LEAD_CALLS);
+        int lead = KeyAffinity.MAX_LEAD_CALLS;
         for (int i = 0; i < 2 * lead; i++) world.request("hot", SINGLE);
         List<String> replicas = world.running.stream().map(ReplicaCall::replica).toList();
         assertEquals(lead, replicas.stream().filter(home("hot")::equals).count());
         assertEquals(2, replicas.stream().distinct().count());
         assertEquals(0, world.dispatcher.waiting());
+    }
+
+    @Test
+    void aKeyWaitsAMomentForAReplicaThatRunsOneRequestAtATime() {
+        var world = new World(1, FOUR, 1);
+        for (int i = 0; i < 3; i++) world.request("hot", SINGLE);
+        for (int i = 0; i < 3; i++) assertEquals(home("hot"), world.answer(0).replica());
     }
 
     /** Each client sends its next request when it has its answer. Returns the answered calls. */

@@ -48,6 +48,7 @@ public final class Main {
         if (passages.isEmpty()) return;
         List<Search.Entry> index = Search.index(embedder, passages);
         serve.deployment("search", Search.class)
+                .maxOngoing(16) // a search changes nothing, and mostly waits for the embedder
                 .post("/search", Text.class, Search::find)
                 .deploy(() -> new Search(embedder, index));
         showRequest(serve, "/search", "my program runs out of memory");
