@@ -128,6 +128,17 @@ def test_the_results_are_those_of_optuna_itself():
     assert search.best.config == reference.best_params
 
 
+def test_the_checkpoint_of_an_earlier_report_is_given_only_by_its_own_name():
+    def fit(config, trial):
+        trial.report(score=1, checkpoint="first")
+        trial.report(score=2)
+
+    best = once("earlier", fit).best
+    with pytest.raises(LookupError, match="value from report 2, but its checkpoint from report 1"):
+        _ = best.checkpoint
+    assert best.earlier_checkpoint == "first"
+
+
 def test_a_checkpoint_can_be_a_folder(tmp_path):
     def fit(config):
         os.mkdir("out")

@@ -39,10 +39,29 @@ class TrialResult:
         self._domains = fields["domains"]
         self._folder = fields.get("folder")
         self._pickle = bytearray(fields["pickle"]) if "pickle" in fields else None
+        self._earlier_report: int | None = fields.get("earlier")
+
+    @property
+    def checkpoint(self) -> Any:
+        """The checkpoint of `value`, which only the best trials keep, or None. Pass a folder to `copy_checkpoint`.
+
+        Raises LookupError if the trial has saved only an earlier model, which `value` does not describe.
+        """
+        if self._earlier_report is not None:
+            raise LookupError(
+                f"{self.id} has its value from report {len(self.reports)}, but its checkpoint from report"
+                f" {self._earlier_report}. Pass a checkpoint with the last report or the result, or call"
+                " trial.add_checkpoint. `earlier_checkpoint` gives the earlier one"
+            )
+        return self._saved
+
+    @property
+    def earlier_checkpoint(self) -> Any:
+        """The last checkpoint if `value` does not describe it, because later reports had none. Otherwise None."""
+        return None if self._earlier_report is None else self._saved
 
     @functools.cached_property
-    def checkpoint(self) -> Any:
-        """The last checkpoint, which only the best trials keep, or None. For a folder, pass it to `copy_checkpoint`."""
+    def _saved(self) -> Any:
         return self._folder if self._pickle is None else pickles.load(memoryview(self._pickle))
 
     def copy_files(self, folder: str | os.PathLike[str]) -> list[Path]:
@@ -71,7 +90,7 @@ class SweepResults:
 
     @property
     def best(self) -> TrialResult:
-        """The trial with the best value in its last report. With `repeats`, a trial of the best configuration."""
+        """The trial with the best value in its last report. One that was cut short comes after those that were not."""
         if not self._best:
             raise MobulaError(
                 "SWEEP_EMPTY", f"No trial of {self.id} has a result. See the status and cause of `trials`"

@@ -20,7 +20,7 @@ import java.util.OptionalDouble;
  * @param nodes the ids of the nodes on which the trial ran, the latest last. There is one for each attempt and for each continuation after a pause
  * @param computed the total time that the trial has run, without the time that it waited for other trials
  * @param cause why the trial failed or was cancelled; otherwise empty
- * @param held the latest checkpoint, if it is still stored. Mobula stores the checkpoints of unfinished trials and of the best finished ones, see {@link Tuner#keepCheckpoints}
+ * @param held the latest checkpoint, if it is still stored. Mobula stores the checkpoints of unfinished trials and of the best finished ones, see {@link Tuner#keepCheckpoints}. It is an {@link EarlierCheckpoint} if the trial has ended with another value than it had at that checkpoint
  */
 public record Result<C, M>(
         String id,
@@ -44,22 +44,31 @@ public record Result<C, M>(
         return reports.getLast();
     }
 
-    /** Returns the latest checkpoint, if it is still stored ({@link #held}). Throws {@code ClassCastException} if it has another type. */
+    /**
+     * Returns the checkpoint that belongs to the trial's value, if it is still stored ({@link #held}).
+     *
+     * <p>Failure: {@code ClassCastException} if it has another type. {@code NoSuchElementException} if the trial has only an {@link EarlierCheckpoint}, unless that is the type.
+     */
     public <S> Optional<S> checkpoint(Class<S> type) {
+        if (type != EarlierCheckpoint.class && held.orElse(null) instanceof EarlierCheckpoint earlier)
+            throw new NoSuchElementException(
+                    "%s has its value from report %d, but its checkpoint from report %d. Save a checkpoint with the last report, or with Trial.addCheckpoint. checkpoint(EarlierCheckpoint.class) gives the earlier one"
+                            .formatted(id, reports.size(), earlier.report()));
         return held.map(type::cast);
     }
 
     /**
-     * Writes the latest checkpoint to a file, which {@link #loadCheckpoint} reads. A {@code byte[]} is written as it is, so that the library that made it can open the file. Other values are written like the checkpoints of training runs.
+     * Writes the {@link #checkpoint} to a file, which {@link #loadCheckpoint} reads. A {@code byte[]} is written as it is, so that the library that made it can open the file. Other values are written like the checkpoints of training runs.
      *
-     * <p>Failure: {@code NoSuchElementException} if the checkpoint is not stored.
+     * <p>Failure: {@code NoSuchElementException} if the checkpoint is not stored, or is an earlier one.
      */
     public void saveCheckpoint(Path file) throws IOException {
         CheckpointFiles.write(
-                held.orElseThrow(
-                        () -> new NoSuchElementException(
-                                id
-                                        + " has no stored checkpoint. Call report(metrics, checkpoint) in the trial, and raise keepCheckpoints (default 1) if it is not the best")),
+                checkpoint(Object.class)
+                        .orElseThrow(
+                                () -> new NoSuchElementException(
+                                        id
+                                                + " has no stored checkpoint. Call report(metrics, checkpoint) in the trial, and raise keepCheckpoints (default 1) if it is not the best")),
                 file);
     }
 

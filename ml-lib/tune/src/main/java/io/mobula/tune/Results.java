@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -38,7 +39,9 @@ public final class Results<C, M> {
     }
 
     /**
-     * Returns the trial with the best value in its last report. Trials that failed or never reported are ignored. If several are equally good, this is the one with the lowest number. With {@link Tuner#repeats}, it is the best trial of the configuration with the best mean.
+     * Returns the trial with the best value in its last report. A stopped trial comes after all that have completed. So does a cancelled one, if another trial has run further and was at least as good at the same iteration. Among such trials, the furthest is best.
+     *
+     * <p>Trials that failed or never reported are ignored. If several are equally good, this is the one with the lowest number. With {@link Tuner#repeats}, it is the best trial of the configuration with the best mean.
      *
      * <p>Failure: {@link SweepException} if there is no such trial.
      */
@@ -60,7 +63,7 @@ public final class Results<C, M> {
         return scoring.ranking().leaders(all).stream().limit(count).toList();
     }
 
-    /** Returns the trials for which no other is better in one objective and as good in all, ordered by the first objective. With {@link Tuner#repeats}, the means are compared, and each configuration has one trial in the list. */
+    /** Returns the trials for which no other is better in one objective and as good in all, ordered by the first objective. Trials that {@link #best()} puts back for their few iterations do not compete with the others. With {@link Tuner#repeats}, the means are compared, and each configuration has one trial in the list. */
     public List<Result<C, M>> paretoFront() {
         return scoring.ranking().paretoFront(all);
     }
@@ -68,7 +71,10 @@ public final class Results<C, M> {
     /** Returns the mean of each configuration that has a successful trial, the best first. Those in which some {@linkplain Tuner#repeats repeats} have failed or not reported come last. */
     public List<Mean<C, M>> means() {
         return scoring.ranking().rankedGroups(all).stream()
-                .map(group -> group.stream().filter(Result::counts).toList())
+                .map(group -> group.stream()
+                        .filter(Result::counts)
+                        .sorted(Comparator.comparing(Result::id))
+                        .toList())
                 .filter(trials -> !trials.isEmpty())
                 .map(Mean::of)
                 .toList();

@@ -87,8 +87,14 @@ class ResultsTest {
 
     @Test
     void maximizeTurnsTheOrderAround() {
-        Results<Config, Epoch> up = new Results<>("digits", ranking(Objective.Direction.MAXIMIZE), results.all());
-        assertEquals("trial-00", up.best().id());
+        List<Result<Config, Epoch>> completed = List.of(
+                result(0, TrialStatus.COMPLETED, new Shape.Plain(), 1),
+                result(1, TrialStatus.COMPLETED, new Shape.Plain(), 3));
+        assertEquals(
+                "trial-01",
+                new Results<>("digits", ranking(Objective.Direction.MAXIMIZE), completed)
+                        .best()
+                        .id());
     }
 
     @Test

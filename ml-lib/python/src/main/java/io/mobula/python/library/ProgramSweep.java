@@ -10,6 +10,7 @@ import io.mobula.python.values.Fields;
 import io.mobula.python.worker.FolderAddress;
 import io.mobula.run.log.RunData;
 import io.mobula.tune.Display;
+import io.mobula.tune.EarlierCheckpoint;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;
 import io.mobula.tune.SavedFolder;
@@ -79,7 +80,12 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
         fields.put("nanos", result.computed().toNanos());
         fields.put("cause", result.cause());
         if (result.counts()) fields.put("value", result.value().orElseThrow());
-        result.held().ifPresent(checkpoint -> {
+        result.held().ifPresent(held -> {
+            Object checkpoint = held;
+            if (held instanceof EarlierCheckpoint earlier) {
+                fields.put("earlier", earlier.report());
+                checkpoint = earlier.value();
+            }
             if (checkpoint instanceof SavedFolder folder) fields.put("folder", FolderAddress.of(sweep, number, folder));
             else fields.put("pickle", ((PythonValue) checkpoint).bytes());
         });

@@ -33,6 +33,12 @@ public final class Series {
         return size;
     }
 
+    /** The value of the last point up to this step, or else of the first point. There must be a point. */
+    public double valueAt(long step) {
+        int found = Arrays.binarySearch(steps, 0, size, step);
+        return values[found >= 0 ? found : Math.max(0, -found - 2)];
+    }
+
     public long[] steps() {
         return Arrays.copyOf(steps, size);
     }

@@ -7,6 +7,7 @@ import io.mobula.tune.Result;
 import io.mobula.tune.Results;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.TrialStatus;
+import io.mobula.tune.rank.Contender;
 import io.mobula.tune.rank.TrialRanking;
 import io.mobula.tune.request.RequestSlots;
 import io.mobula.tune.request.SweepAnswer;
@@ -136,15 +137,12 @@ public final class FoundSweep<C, M> implements SweepClient<C, M> {
         Map<Integer, Checkpoint> checkpoints = running ? Map.of() : history.loadCheckpoints();
         State state = running ? State.RUNNING : run.state().hasEnded() ? run.state() : State.PAUSED;
         lastKnown = IntStream.range(0, trials)
-                .mapToObj(trial -> result(
-                        trial,
-                        state,
-                        Optional.ofNullable(checkpoints.get(trial)).map(Checkpoint::value)))
+                .mapToObj(trial -> result(trial, state, Optional.ofNullable(checkpoints.get(trial))))
                 .toList();
         return lastKnown;
     }
 
-    private Result<C, M> result(int trial, State sweep, Optional<Object> checkpoint) {
+    private Result<C, M> result(int trial, State sweep, Optional<Checkpoint> checkpoint) {
         SavedTrial<M> saved =
                 trial < history.started().size() ? history.started().get(trial) : SavedTrial.notStarted(trial);
         TrialStatus status = saved.last.status();
@@ -153,9 +151,11 @@ public final class FoundSweep<C, M> implements SweepClient<C, M> {
             status = TrialStatus.CANCELLED;
             cause = "the sweep ended before this trial did";
         } else if (status == TrialStatus.RUNNING && sweep == State.PAUSED) status = TrialStatus.PAUSED;
-        OptionalDouble value = saved.scores.isEmpty() || !options.hasValue(status)
+        OptionalDouble score = saved.scores.isEmpty() || !options.hasValue(status)
                 ? OptionalDouble.empty()
-                : OptionalDouble.of(options.objective.signed(saved.scores.getLast()));
+                : OptionalDouble.of(saved.scores.getLast());
+        var ranked =
+                new Contender(trial, status, saved.scores.size(), score, iteration -> saved.scores.get(iteration - 1));
         return new Result<>(
                 TrialRecords.id(trial, history.trials()),
                 status,
@@ -163,12 +163,12 @@ public final class FoundSweep<C, M> implements SweepClient<C, M> {
                         ? history.config(trial)
                         : Objects.requireNonNull(proposals).config(trial),
                 saved.reports,
-                value,
+                score.stream().map(options.objective::signed).findFirst(),
                 TrialRecords.attempts(saved.state(0)),
                 saved.last.nodes(),
                 saved.last.computed(),
                 cause,
-                checkpoint);
+                checkpoint.map(held -> held.inResult(ranked, options.space.isOpen())));
     }
 
     private RunSummary summary() {

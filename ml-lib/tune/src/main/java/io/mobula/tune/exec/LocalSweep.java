@@ -9,6 +9,7 @@ import io.mobula.run.RunRecorder;
 import io.mobula.run.host.StepRelay;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunSummary.State;
+import io.mobula.tune.EarlierCheckpoint;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;
 import io.mobula.tune.Sweep;
@@ -101,7 +102,7 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
             loop.run();
             List<Result<C, M>> all = records.results();
             Failures.check(access, name, all, loop.causes(), loop.whyGivenUp());
-            ranking.best(all).ifPresent(best -> warnOfOldCheckpoint(all.indexOf(best), best));
+            ranking.best(all).ifPresent(this::warnOfOldCheckpoint);
             boolean stopped = records.state().finished().equals(Optional.of(Effect.Reason.STOP_REQUESTED));
             finish(stopped ? State.CANCELLED : State.SUCCEEDED, "");
             done.complete(access.results(name, ranking, all));
@@ -117,17 +118,14 @@ public final class LocalSweep<C, M> implements SweepClient<C, M> {
         recorder.finish(state, problem);
     }
 
-    private void warnOfOldCheckpoint(int trial, Result<C, M> best) {
-        // The result of a trial in an open space is one more report, after the last iteration.
-        int iterations = best.reports().size() - (setup.options().space.isOpen() ? 1 : 0);
-        records.checkpointed(trial)
-                .filter(iteration -> iteration < iterations)
-                .ifPresent(iteration -> LOG.warn(
-                        "The best trial of sweep {}, {}, is ranked by its report {}, but its checkpoint is from report {}. Save a checkpoint with the last report, or with Trial.addCheckpoint",
-                        name,
-                        best.id(),
-                        best.reports().size(),
-                        iteration));
+    private void warnOfOldCheckpoint(Result<C, M> best) {
+        if (best.held().orElse(null) instanceof EarlierCheckpoint earlier)
+            LOG.warn(
+                    "The best trial of sweep {}, {}, is ranked by its report {}, but its checkpoint is from report {}. Save a checkpoint with the last report, or with Trial.addCheckpoint",
+                    name,
+                    best.id(),
+                    best.reports().size(),
+                    earlier.report());
     }
 
     @Override

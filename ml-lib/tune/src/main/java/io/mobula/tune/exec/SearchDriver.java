@@ -3,6 +3,7 @@ package io.mobula.tune.exec;
 import io.mobula.tune.Domain;
 import io.mobula.tune.Result;
 import io.mobula.tune.Search;
+import io.mobula.tune.TrialStatus;
 import io.mobula.tune.core.Event;
 import io.mobula.tune.core.Scores;
 import io.mobula.tune.core.SweepState;
@@ -239,7 +240,8 @@ public final class SearchDriver<C, M> {
         if (!trials.stream().allMatch(trial -> trial.status().hasEnded())) return;
         OptionalDouble reached = options.ranking().firstScore(trials);
         if (!wasCompared) patience.note(number, reached);
-        reached.ifPresent(score -> bestScore = Math.max(bestScore, score));
+        if (trials.stream().allMatch(trial -> trial.status() == TrialStatus.COMPLETED))
+            reached.ifPresent(score -> bestScore = Math.max(bestScore, score));
     }
 
     private void warnAtStart(int concurrency) {

@@ -15,6 +15,8 @@ import io.mobula.tune.core.Trials;
 import io.mobula.tune.export.PlainResults;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.progress.SweepUpdate;
+import io.mobula.tune.rank.Contender;
+import io.mobula.tune.rank.TrialOrder;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.SweepSetup;
 import io.mobula.tune.state.SweepDefinition;
@@ -52,7 +54,7 @@ public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
     private @Nullable Trials recorded;
 
     private SweepUpdate.@Nullable Totals totals;
-    private double bestScore = Double.NEGATIVE_INFINITY;
+    private Optional<Contender> best = Optional.empty();
     private int planned;
     private int starting;
     private boolean failureRecorded;
@@ -91,7 +93,7 @@ public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
             TrialState now = state.trials().get(trial);
             count(before.phase(), -1);
             count(now.phase(), 1);
-            boolean isBest = endsBest(now);
+            boolean isBest = endsBest(records.contender(trial, now));
             if (trial < MOST_TRIALS) updates.add(change(trial, before.scores().size(), now, mostReports));
             else if (isBest) updates.add(change(trial, 0, now, mostReports));
         }
@@ -108,15 +110,11 @@ public final class SweepRecording<C, M> implements ProgressSource<SweepUpdate> {
         if (phase instanceof Phase.Starting) starting += change;
     }
 
-    private boolean endsBest(TrialState trial) {
-        TrialStatus status = TrialRecords.status(trial.phase());
-        int reports = trial.scores().size();
-        if (!status.hasEnded()
-                || status.isFailure()
-                || !setup.options().hasValue(status)
-                || reports == 0
-                || trial.scores().at(reports) <= bestScore) return false;
-        bestScore = trial.scores().at(reports);
+    private boolean endsBest(Contender trial) {
+        if (!trial.status().hasEnded() || !trial.counts()) return false;
+        if (best.isPresent()
+                && TrialOrder.numbers(List.of(best.get(), trial), 1).getFirst() != trial.number()) return false;
+        best = Optional.of(trial);
         return true;
     }
 

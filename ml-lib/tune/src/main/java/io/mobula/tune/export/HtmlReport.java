@@ -112,9 +112,7 @@ public final class HtmlReport {
     private void history() {
         List<TrialRow> shown = selection(MOST_DOTS);
         Series best = Configuration.bestSoFar(
-                Configuration.of(counting, sweep.repeats()),
-                sweep.maximize(),
-                sweep.ranked().size());
+                counting, sweep.repeats(), sweep.ranked().size());
         List<Point> steps = new ArrayList<>();
         for (Point step : points(best)) {
             if (!steps.isEmpty()) steps.add(new Point(step.x(), steps.getLast().y()));

@@ -3,7 +3,10 @@ package io.mobula.tune.progress;
 import io.mobula.run.progress.Series;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -24,18 +27,19 @@ public record Configuration(List<TrialRow> trials) {
                 .toList();
     }
 
-    /** As in the results of a sweep, those in which more trials count come first, then those with a better mean. */
-    static Comparator<Configuration> bestFirst(boolean maximize) {
-        return Comparator.<Configuration>comparingInt(one -> -one.trials.size())
-                .thenComparingDouble(one -> maximize ? -one.mean() : one.mean());
-    }
-
-    /** The mean of the best configuration among the first n trials, at each n where it changes, and at the last. */
-    public static Series bestSoFar(List<Configuration> all, boolean maximize, long lastTrial) {
+    /**
+     * The mean of the best configuration among the first n trials, at each n where it changes, and at the last.
+     *
+     * @param ranked the trials, the best first
+     */
+    public static Series bestSoFar(List<TrialRow> ranked, int repeats, long lastTrial) {
+        Map<Integer, Integer> ranks = new HashMap<>();
+        ranked.forEach(row -> ranks.put(row.number(), ranks.size()));
+        Comparator<Configuration> order = Comparator.comparing(
+                one -> Objects.requireNonNull(ranks.get(one.trials.getFirst().number())));
         var steps = new Series();
-        Comparator<Configuration> order = bestFirst(maximize);
         Configuration best = null;
-        for (Configuration next : all) {
+        for (Configuration next : of(ranked, repeats)) {
             if (best != null && order.compare(next, best) >= 0) continue;
             best = next;
             steps.add(best.end(), best.mean());

@@ -3,10 +3,13 @@ package io.mobula.tune.progress;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.Series;
+import io.mobula.tune.TrialStatus;
 import io.mobula.tune.progress.SweepUpdate.FirstFailure;
 import io.mobula.tune.progress.SweepUpdate.Setup;
 import io.mobula.tune.progress.SweepUpdate.Totals;
 import io.mobula.tune.progress.SweepUpdate.TrialChanged;
+import io.mobula.tune.rank.Contender;
+import io.mobula.tune.rank.TrialOrder;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -166,9 +169,28 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
 
     /** The trial that {@code Results.best} would return now. */
     public Optional<TrialRow> best() {
-        return Configuration.of(rows.values(), repeats()).stream()
-                .min(Configuration.bestFirst(setup.maximize()))
-                .flatMap(best -> best.trials().stream().min(bestFirst()));
+        return ranked().stream().findFirst().filter(TrialRow::counts);
+    }
+
+    /** The recorded trials in the order of {@link TrialOrder}. */
+    private List<TrialRow> ranked() {
+        return TrialOrder.numbers(rows.values().stream().map(this::contender).toList(), repeats()).stream()
+                .map(number -> Objects.requireNonNull(rows.get(number)))
+                .toList();
+    }
+
+    private Contender contender(TrialRow row) {
+        double sign = setup.maximize() ? 1 : -1;
+        return new Contender(
+                row.number(),
+                TrialStatus.valueOf(row.status()),
+                row.iterations(),
+                row.value().stream().map(value -> sign * value).findFirst(),
+                iteration -> sign
+                        * curve(row, setup.objective())
+                                .filter(points -> points.size() > 0)
+                                .map(points -> points.valueAt(iteration))
+                                .orElseGet(row.value()::orElseThrow));
     }
 
     /** The number of trials of each configuration. */
@@ -178,16 +200,15 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
 
     /** Sorts better trials first, and those that do not count last. */
     public Comparator<TrialRow> bestFirst() {
-        double sign = setup.maximize() ? -1 : 1;
-        return Comparator.<TrialRow>comparingDouble(
-                        row -> row.counts() ? sign * row.value().orElseThrow() : Double.POSITIVE_INFINITY)
-                .thenComparingInt(TrialRow::number);
+        Map<Integer, Integer> ranks = new HashMap<>();
+        ranked().forEach(row -> ranks.put(row.number(), ranks.size()));
+        return Comparator.comparing(row -> Objects.requireNonNull(ranks.get(row.number())));
     }
 
     /** See {@link Configuration#bestSoFar}. */
     public Series bestSoFar() {
         long lastTrial = rows.isEmpty() ? 0 : rows.lastKey() + 1L;
-        return Configuration.bestSoFar(Configuration.of(rows.values(), repeats()), setup.maximize(), lastTrial);
+        return Configuration.bestSoFar(ranked(), repeats(), lastTrial);
     }
 
     /** If trials had failed before the sweep was resumed, this is the one with the lowest number. */

@@ -23,49 +23,65 @@ public record TrialRanking<M>(List<Scorer<M>> objectives, int repeats) {
     }
 
     public <C> Optional<Result<C, M>> best(List<Result<C, M>> all) {
-        return repeats == 1 ? leader(all) : leaders(all).stream().findFirst();
+        return leaders(all).stream().findFirst();
     }
 
     /** All trials, the best first and failures last. Equal ones stay in the order of their numbers. */
     public <C> List<Result<C, M>> ranked(List<Result<C, M>> all) {
-        return rankedGroups(all).stream()
-                .flatMap(group -> group.stream().sorted(bestFirst()))
-                .toList();
+        return rankedGroups(all).stream().flatMap(List::stream).toList();
     }
 
     /** The best trial of each configuration that has one, the best configuration first. */
     public <C> List<Result<C, M>> leaders(List<Result<C, M>> all) {
-        return rankedGroups(all).stream()
-                .flatMap(group -> leader(group).stream())
+        return order(all).stream()
+                .map(group -> all.get(group.leader().number()))
+                .filter(Result::counts)
                 .toList();
     }
 
-    /** The trials of each configuration. Those in which more trials count come first, then those with a better mean. */
+    /** The trials of each configuration, in the order of {@link TrialOrder}. */
     public <C> List<List<Result<C, M>>> rankedGroups(List<Result<C, M>> all) {
-        record Ranked<T>(T group, long counting, double mean) {}
-        return groups(all).stream()
-                .map(group -> new Ranked<>(
-                        group, group.stream().filter(Result::counts).count(), meanScore(group)))
-                .sorted(Comparator.<Ranked<?>>comparingLong(Ranked::counting)
-                        .thenComparingDouble(Ranked::mean)
-                        .reversed())
-                .map(Ranked::group)
+        return order(all).stream().map(group -> trialsOf(group, all)).toList();
+    }
+
+    /** The best trial of each configuration that no other one beats in all objectives. Only the first tier competes. */
+    public <C> List<Result<C, M>> paretoFront(List<Result<C, M>> all) {
+        record Scored(TrialOrder.Group group, List<Double> scores) {}
+        List<Scored> scored = order(all).stream()
+                .map(group -> new Scored(group, scores(trialsOf(group, all))))
+                .filter(one -> !one.scores.isEmpty())
+                .toList();
+        List<Scored> rivals = scored.stream()
+                .takeWhile(
+                        one -> one.group.tier().equals(scored.getFirst().group.tier()))
+                .toList();
+        return Pareto.front(
+                        rivals,
+                        one -> one.scores.stream().mapToDouble(score -> score).toArray())
+                .stream()
+                .map(one -> all.get(one.group.leader().number()))
                 .toList();
     }
 
-    /** The best trial of each configuration that no other one beats in all objectives. */
-    public <C> List<Result<C, M>> paretoFront(List<Result<C, M>> all) {
-        List<List<Result<C, M>>> groups = rankedGroups(all);
-        List<double[]> scores = groups.stream()
-                .map(group -> scores(group).stream().mapToDouble(score -> score).toArray())
-                .toList();
-        List<Integer> scored = IntStream.range(0, groups.size())
-                .filter(group -> scores.get(group).length > 0)
-                .boxed()
-                .toList();
-        return Pareto.front(scored, scores::get).stream()
-                .map(group -> leader(groups.get(group)).orElseThrow())
-                .toList();
+    private <C> List<TrialOrder.Group> order(List<Result<C, M>> all) {
+        return TrialOrder.of(
+                IntStream.range(0, all.size())
+                        .mapToObj(number -> contender(number, all.get(number)))
+                        .toList(),
+                repeats);
+    }
+
+    private Contender contender(int number, Result<?, M> trial) {
+        return new Contender(
+                number,
+                trial.status(),
+                trial.reports().size(),
+                trial.value().stream().map(first()::signed).findFirst(),
+                iteration -> first().scoreOrNaN(trial.reports().get(iteration - 1)));
+    }
+
+    private static <T> List<T> trialsOf(TrialOrder.Group group, List<T> all) {
+        return group.trials().stream().map(trial -> all.get(trial.number())).toList();
     }
 
     public <C> List<List<Result<C, M>>> groups(List<Result<C, M>> all) {
@@ -90,7 +106,10 @@ public record TrialRanking<M>(List<Scorer<M>> objectives, int repeats) {
 
     /** The mean score of one configuration in the first objective; empty unless all of its trials count. */
     public <C> OptionalDouble firstScore(List<Result<C, M>> group) {
-        return group.stream().allMatch(Result::counts) ? OptionalDouble.of(meanScore(group)) : OptionalDouble.empty();
+        if (!group.stream().allMatch(Result::counts)) return OptionalDouble.empty();
+        return group.stream()
+                .mapToDouble(trial -> first().signed(trial.value().orElseThrow()))
+                .average();
     }
 
     /** The status of the first trial that has not ended, or else of the first that has not completed. */
@@ -112,29 +131,5 @@ public record TrialRanking<M>(List<Scorer<M>> objectives, int repeats) {
                         .orElseThrow())
                 .toList();
         return means.stream().allMatch(Double::isFinite) ? means : List.of();
-    }
-
-    private <C> Optional<Result<C, M>> leader(List<Result<C, M>> group) {
-        return group.stream().filter(Result::counts).min(bestFirst());
-    }
-
-    /** If no trial counts, the mean of all, so that failed trials are ordered by their values too. */
-    private <C> double meanScore(List<Result<C, M>> group) {
-        boolean anyCounts = group.stream().anyMatch(Result::counts);
-        return group.stream()
-                .filter(trial -> trial.counts() || !anyCounts)
-                .mapToDouble(this::score)
-                .average()
-                .orElseThrow();
-    }
-
-    private Comparator<Result<?, M>> bestFirst() {
-        return Comparator.<Result<?, M>, Boolean>comparing(Result::counts)
-                .thenComparingDouble(this::score)
-                .reversed();
-    }
-
-    private double score(Result<?, M> trial) {
-        return trial.value().isPresent() ? first().signed(trial.value().getAsDouble()) : Double.NEGATIVE_INFINITY;
     }
 }

@@ -6,21 +6,22 @@ import io.mobula.tune.core.Ending;
 import io.mobula.tune.core.Phase;
 import io.mobula.tune.core.SweepState;
 import io.mobula.tune.core.TrialState;
-import io.mobula.tune.rank.Scorer;
+import io.mobula.tune.rank.Contender;
+import io.mobula.tune.rank.TrialOrder;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.Proposals;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,8 +31,7 @@ import java.util.stream.IntStream;
  */
 public final class TrialRecords<C, M> {
     private final Proposals<C, M> proposals;
-    private final Scorer<M> objective;
-    private final Predicate<TrialStatus> hasValue;
+    private final Options<C, M> options;
     private final int repeats;
     private final int keep;
     private final List<List<M>> reports = new ArrayList<>();
@@ -46,8 +46,7 @@ public final class TrialRecords<C, M> {
 
     public TrialRecords(Options<C, M> options, Proposals<C, M> proposals, SweepState initial) {
         this.proposals = proposals;
-        this.objective = options.objective;
-        this.hasValue = options::hasValue;
+        this.options = options;
         this.repeats = options.repeats;
         this.keep = options.keepCheckpoints;
         this.state = initial;
@@ -121,11 +120,6 @@ public final class TrialRecords<C, M> {
                 action.accept(id(trial), reports.get(trial).getFirst());
     }
 
-    /** The iteration of the trial's checkpoint; empty if none is stored. */
-    public synchronized Optional<Integer> checkpointed(int trial) {
-        return Optional.ofNullable(checkpoints.get(trial)).map(Checkpoint::iteration);
-    }
-
     /** Returns the checkpoint of an iteration, or none for iteration 0. */
     public synchronized Optional<Checkpoint> checkpoint(int trial, int iteration) {
         if (iteration == 0) return Optional.empty();
@@ -145,17 +139,25 @@ public final class TrialRecords<C, M> {
 
     /** Deletes the checkpoints of ended trials, except those of the best ones. Returns the numbers of their trials. */
     public synchronized List<Integer> dropCheckpoints() {
-        List<Integer> ended = checkpoints.keySet().stream()
-                .filter(trial -> isFinal(trial) && sameConfig(trial).allMatch(this::isFinal))
-                .sorted(Comparator.<Integer>comparingLong(
-                                trial -> sameConfig(trial).filter(this::counts).count())
-                        .thenComparingDouble(this::meanScore)
-                        .thenComparing(this::counts)
-                        .thenComparingDouble(this::newest)
-                        .reversed()
-                        .thenComparing(Comparator.naturalOrder()))
+        Set<Integer> held = checkpoints.keySet().stream()
+                .filter(trial -> sameConfig(trial).allMatch(this::isFinal))
+                .collect(Collectors.toSet());
+        if (held.size() <= keep) return List.of();
+        // Only the rank of a cancelled trial depends on the trials that have no checkpoint.
+        boolean needsAll = held.stream()
+                .flatMapToInt(this::sameConfig)
+                .anyMatch(trial -> status(state.trials().get(trial).phase()) == TrialStatus.CANCELLED);
+        IntStream rivals = needsAll
+                ? IntStream.range(0, state.trials().size())
+                : held.stream().flatMapToInt(this::sameConfig).distinct();
+        List<Integer> ended = TrialOrder.numbers(
+                        rivals.mapToObj(trial -> contender(trial, state.trials().get(trial)))
+                                .toList(),
+                        repeats)
+                .stream()
+                .filter(held::contains)
                 .toList();
-        List<Integer> dropped = ended.subList(Math.min(keep, ended.size()), ended.size());
+        List<Integer> dropped = ended.subList(keep, ended.size());
         dropped.forEach(checkpoints::remove);
         return dropped;
     }
@@ -170,24 +172,13 @@ public final class TrialRecords<C, M> {
         return status.hasEnded() && !(resumable && status == TrialStatus.CANCELLED);
     }
 
-    private double meanScore(int trial) {
-        return sameConfig(trial)
-                .filter(this::counts)
-                .mapToDouble(this::newest)
-                .average()
-                .orElse(0);
-    }
-
-    private boolean counts(int trial) {
-        TrialState it = state.trials().get(trial);
-        return it.scores().size() > 0 && !status(it.phase()).isFailure() && hasValue.test(status(it.phase()));
-    }
-
-    private double newest(int trial) {
-        TrialState it = state.trials().get(trial);
-        return it.scores().size() == 0
-                ? Double.NEGATIVE_INFINITY
-                : it.scores().at(it.scores().size());
+    public Contender contender(int trial, TrialState it) {
+        TrialStatus status = status(it.phase());
+        int made = it.scores().size();
+        OptionalDouble score = made == 0 || !options.hasValue(status)
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(it.scores().at(made));
+        return new Contender(trial, status, made, score, it.scores()::at);
     }
 
     /** @param error empty if the trial has failed without an exception */
@@ -209,10 +200,7 @@ public final class TrialRecords<C, M> {
 
     /** The result for a state of the trial. If the state is an earlier one, the result may have further reports. */
     public synchronized Result<C, M> result(int trial, TrialState it) {
-        int made = it.scores().size();
-        OptionalDouble value = made == 0 || !hasValue.test(status(it.phase()))
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(objective.signed(it.scores().at(made)));
+        Contender ranked = contender(trial, it);
         long used = it.usedNanos();
         if (it.phase() instanceof Phase.Running(long since)) used += Math.max(0, System.nanoTime() - since);
         return new Result<>(
@@ -220,12 +208,13 @@ public final class TrialRecords<C, M> {
                 status(it.phase()),
                 proposals.config(trial),
                 reports.get(trial),
-                value,
+                ranked.score().stream().map(options.objective::signed).findFirst(),
                 attempts(it),
                 List.copyOf(nodes.get(trial).values()),
                 Duration.ofNanos(used),
                 it.phase() instanceof Phase.Ended ended ? ended.cause() : "",
-                Optional.ofNullable(checkpoints.get(trial)).map(Checkpoint::value));
+                Optional.ofNullable(checkpoints.get(trial))
+                        .map(saved -> saved.inResult(ranked, options.space.isOpen())));
     }
 
     /** The number of attempts that were started. The state counts one more after the last failure, although no attempt followed. */

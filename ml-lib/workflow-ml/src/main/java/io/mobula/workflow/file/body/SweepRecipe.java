@@ -8,6 +8,7 @@ import io.mobula.python.PythonTrainable;
 import io.mobula.python.tune.PlainParameters;
 import io.mobula.python.worker.FolderAddress;
 import io.mobula.tune.Display;
+import io.mobula.tune.EarlierCheckpoint;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;
 import io.mobula.tune.SavedFolder;
@@ -115,8 +116,10 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
         result.put("trials", results.all().size());
         result.put("failed", results.failures().size());
         Object checkpoint = best.held().orElse(null);
+        String key = checkpoint instanceof EarlierCheckpoint ? "earlier_checkpoint" : "checkpoint";
+        if (checkpoint instanceof EarlierCheckpoint earlier) checkpoint = earlier.value();
         result.put(
-                "checkpoint",
+                key,
                 checkpoint instanceof SavedFolder folder
                         ? FolderAddress.of(runId(name), results.all().indexOf(best), folder)
                         : checkpoint);

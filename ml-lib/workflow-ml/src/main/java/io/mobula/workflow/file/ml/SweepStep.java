@@ -205,6 +205,8 @@ public final class SweepStep implements RecipeKind {
                 "failed",
                 Shape.NUMBER,
                 "checkpoint",
+                Shape.ANY,
+                "earlier_checkpoint",
                 Shape.ANY));
     }
 }
