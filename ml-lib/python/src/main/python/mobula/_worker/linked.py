@@ -1,4 +1,4 @@
-"""Guards the links by which a private copy of the project has its large files. `ProjectLayout` makes them in Java."""
+"""Guards the links by which a private copy of the project has its large files. `ProjectData` makes them in Java."""
 
 import functools
 import os
@@ -12,6 +12,7 @@ from typing import Any
 from mobula._worker.ignored import IgnoredFileError
 
 _CHANGED, _NOT_SENT = "/mobula/changed-since-the-start", "/mobula/not-sent"
+_TOO_LARGE = "/mobula/too-large"
 _EVENTS = frozenset(("open", "os.listdir", "os.scandir", "os.mkdir"))
 
 
@@ -59,11 +60,17 @@ def _check(folder: str, remedy: str, event: str, arguments: tuple[Any, ...]) -> 
         return
     if event == "os.mkdir" or (event == "open" and arguments[2] & (os.O_WRONLY | os.O_RDWR)):
         _unshare(folder, os.path.abspath(os.fsdecode(arguments[0])))
-    if event == "os.mkdir" or (target := _target(folder, arguments[0])) is None:
+    if (target := _target(folder, arguments[0])) is None or (event == "os.mkdir" and target != _TOO_LARGE):
         return
     path = os.path.abspath(os.fsdecode(arguments[0]))
     flags = arguments[2] if event == "open" else os.O_RDONLY
     is_own_link = os.path.realpath(os.path.dirname(path)).startswith(folder[:-1])
+    if target == _TOO_LARGE and not (flags & os.O_TRUNC and os.path.islink(path)):
+        raise IgnoredFileError(
+            f"The code uses {path.removeprefix(folder)}, but the project's data is too large for the copy in which"
+            " this work runs. Read the original by its absolute path, such as Path(__file__).parent / NAME."
+            " Name outputs and unneeded data in .mobulaignore"
+        )
     if flags & (os.O_WRONLY | os.O_RDWR) and is_own_link and (flags & os.O_CREAT or os.path.exists(target)):
         os.unlink(path)  # the write must not reach the file that others read
         if not flags & os.O_TRUNC and os.path.exists(target):

@@ -24,6 +24,7 @@ import io.mobula.tune.exec.TaskFailure;
 import io.mobula.tune.exec.TrialRunner;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.SweepSetup;
+import io.mobula.tune.setup.TrialDisturbed;
 import io.mobula.workflow.library.WorkFacts;
 import java.util.List;
 import java.util.Optional;
@@ -144,6 +145,7 @@ final class TrialTasks<C, M> {
         return switch (error) {
             case TaskLostException _, ObjectException _ -> Failure.LOST;
             case TaskFailedException failed -> {
+                if (failed.cause(TrialDisturbed.class).isPresent()) yield Failure.DRAINED;
                 if (failed.cause(SweepUnreachable.class).isPresent()) yield Failure.LOST;
                 if (failed.cause(CheckpointIgnored.class).isPresent()) yield Failure.THREW_FINALLY;
                 yield RetryRule.of(retry).appliesTo(RetryRule.typesOf(TaskFailure.thrown(failed)))

@@ -43,7 +43,7 @@ record DeployStep(FlowEntry entry) {
     }
 
     private Path write(Path folder, Mobula mobula) throws IOException, InterruptedException {
-        entry.source().copyTo(folder);
+        entry.source().unpackTo(folder).linkInto(folder);
         if (entry.inputs().get("model") instanceof PythonValue model) ModelValue.write(model, folder);
         boolean hasListener = entry.parse().has("listen") || !listeners(mobula).isEmpty();
         String text =

@@ -83,7 +83,7 @@ public record Environment(String python, Optional<String> lock) implements Seria
     private void build(Path folder, PackedProject project, NodeCache cache) throws IOException, InterruptedException {
         try (var scratch = ProcessGroup.open()) {
             Path top = scratch.folder().resolve("project");
-            project.copyTo(top, cache);
+            project.unpackTo(top, cache).linkInto(top);
             String packages =
                     ProjectLayout.in(top).map(ProjectLayout::packagesFolder).orElse("");
             var logins = new PackageLogins(

@@ -53,9 +53,9 @@ record LargeFiles(String folder, List<ProjectLayout.DataFile> files) {
         return entries;
     }
 
-    /** Completes an unpacked archive. */
-    static void addTo(Path copy) throws IOException {
-        if (!Files.exists(copy.resolve(FILE))) return;
+    /** The files that an unpacked archive lacks. */
+    static ProjectData of(Path copy) throws IOException {
+        if (!Files.exists(copy.resolve(FILE))) return ProjectData.NONE;
         LargeFiles list = JsonMapper.shared().readValue(Files.readAllBytes(copy.resolve(FILE)), LargeFiles.class);
         Path original = Path.of(list.folder);
         Path here = Providers.get()
@@ -63,6 +63,6 @@ record LargeFiles(String folder, List<ProjectLayout.DataFile> files) {
                 .flatMap(ProgramFiles::copy)
                 .flatMap(own -> own.find(original))
                 .orElse(original);
-        ProjectLayout.addFiles(list.files, copy, Optional.of(here));
+        return new ProjectData(Optional.of(here), list.files, List.of());
     }
 }

@@ -327,13 +327,13 @@ public record PackedProject(String code, Environment environment, List<String> p
     }
 
     @Override
-    public void copyTo(Path folder) throws IOException, InterruptedException {
-        copyTo(folder, NodeCache.ofUser());
+    public ProjectData unpackTo(Path folder) throws IOException, InterruptedException {
+        return unpackTo(folder, NodeCache.ofUser());
     }
 
-    void copyTo(Path folder, NodeCache cache) throws IOException, InterruptedException {
+    ProjectData unpackTo(Path folder, NodeCache cache) throws IOException, InterruptedException {
         Archive.write(Archive.read(Files.readAllBytes(fetch(cache))), folder);
-        LargeFiles.addTo(folder);
+        return LargeFiles.of(folder);
     }
 
     /**

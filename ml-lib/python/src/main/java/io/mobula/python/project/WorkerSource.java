@@ -9,5 +9,10 @@ public interface WorkerSource {
     Launch prepare() throws IOException, InterruptedException;
 
     /** Runs on the node, and writes a private copy of the files. */
-    void copyTo(Path folder) throws IOException, InterruptedException;
+    default void copyTo(Path folder) throws IOException, InterruptedException {
+        unpackTo(folder).copyInto(folder);
+    }
+
+    /** Runs on the node, and writes the code and the small files. Returns the data that the copy still lacks. */
+    ProjectData unpackTo(Path folder) throws IOException, InterruptedException;
 }

@@ -12,6 +12,7 @@ import io.mobula.python.project.ProgramInterpreter;
 import io.mobula.python.project.ProgramPack;
 import io.mobula.python.project.ProgramSettings;
 import io.mobula.python.project.ProgramSetup;
+import io.mobula.python.project.ProjectData;
 import io.mobula.python.project.ProjectLayout;
 import io.mobula.python.project.RequirementsCheck;
 import io.mobula.python.worker.ProgramSource;
@@ -194,9 +195,9 @@ public record Program(
     }
 
     @Override
-    public void copyTo(Path copy) throws IOException, InterruptedException {
-        project.orElseThrow().copyTo(copy);
+    public ProjectData unpackTo(Path copy) throws IOException, InterruptedException {
+        ProjectData ofArchive = project.orElseThrow().unpackTo(copy);
         Optional<ProjectLayout> layout = ProjectLayout.in(copy);
-        if (layout.isPresent()) layout.get().addData(copy, view().map(here -> Path.of(here.top())));
+        return layout.isEmpty() ? ofArchive : layout.get().dataIn(view().map(here -> Path.of(here.top())));
     }
 }

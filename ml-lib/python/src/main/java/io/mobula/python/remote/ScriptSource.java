@@ -6,6 +6,7 @@ import io.mobula.python.project.Launch;
 import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramPack;
+import io.mobula.python.project.ProjectData;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.values.Fields;
 import io.mobula.python.worker.ProgramSource;
@@ -81,8 +82,8 @@ public record ScriptSource(
     }
 
     @Override
-    public void copyTo(Path folder) throws IOException, InterruptedException {
-        program.copyTo(folder);
+    public ProjectData unpackTo(Path folder) throws IOException, InterruptedException {
+        return program.unpackTo(folder);
     }
 
     @Override

@@ -160,8 +160,12 @@ public record FunctionTrainable(
                     PlainParameters.config(config),
                     asks.facts(),
                     new Keywords(function.keywords()));
+        } catch (IOException | RuntimeException failure) {
+            asks.throwIfDisturbed(); // the changed file may be the cause
+            throw failure;
         }
         asks.throwIfStopped();
+        asks.throwIfDisturbed();
     }
 
     private PythonWorker worker(TrialAsks asks, Map<String, String> variables)

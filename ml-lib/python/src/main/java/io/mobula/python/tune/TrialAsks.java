@@ -14,6 +14,7 @@ import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Trial;
 import io.mobula.tune.TrialStopped;
 import io.mobula.tune.setup.KeepsFiles;
+import io.mobula.tune.setup.TrialDisturbed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -29,18 +30,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the methods of Python's {@code mobula.Trial}. Only for the thread of the trial. */
 final class TrialAsks implements Asks, AutoCloseable {
+    /** The questions whose values may follow from the data that the trial has read. */
+    private static final Set<String> OUTCOMES = Set.of("report", "complete", "prune", "add_checkpoint");
 
     private final Trial<Map<String, Object>> trial;
     private final Optional<TrackedTrial> tracked;
+    private final int firstIteration;
     private @Nullable TrialStopped stopped;
     private @Nullable ProcessGroup scratch;
     private @Nullable TrialFolder own;
+    private Optional<String> changedSharedFile = Optional.empty();
     private boolean keepsFiles;
     private final Set<Path> checkpoints = new HashSet<>();
 
     TrialAsks(Trial<Map<String, Object>> trial, Optional<TrackedTrial> tracked) {
         this.trial = trial;
         this.tracked = tracked;
+        this.firstIteration = trial.iteration();
     }
 
     Map<String, Object> facts() {
@@ -79,6 +85,10 @@ final class TrialAsks implements Asks, AutoCloseable {
     /** If the trial must end, the answer is the reason as a text. Any other answer is a map, a boolean or null. */
     @Override
     public @Nullable Object answer(String kind, List<Received> values) throws IOException, InterruptedException {
+        if (OUTCOMES.contains(kind)) {
+            checkSharedFiles();
+            throwIfDisturbed();
+        }
         try {
             switch (kind) {
                 case "checkpoint" -> {
@@ -136,7 +146,6 @@ final class TrialAsks implements Asks, AutoCloseable {
         @SuppressWarnings("unchecked") // Python has checked the keys
         var metrics =
                 (Map<String, Object>) Objects.requireNonNull(values.getFirst().value());
-        if (own != null) own.checkLinks();
         int before = trial.iteration();
         try {
             if (values.size() == 1) alone.accept(metrics);
@@ -150,9 +159,30 @@ final class TrialAsks implements Asks, AutoCloseable {
         if (stopped != null) throw stopped;
     }
 
+    private void checkSharedFiles() throws IOException {
+        if (own != null && changedSharedFile.isEmpty()) changedSharedFile = own.changedSharedFile();
+    }
+
+    /** Throws if a check has found that the trial may have read the data of another one. */
+    void throwIfDisturbed() throws TrialDisturbed {
+        if (changedSharedFile.isPresent()) throw new TrialDisturbed(sharedChange());
+    }
+
+    private String sharedChange() {
+        return PrintableText.of(
+                "A trial has written " + changedSharedFile.orElseThrow() + ", which " + trial.id() + " shared");
+    }
+
     @Override
     public void close() throws IOException {
-        try (var _ = scratch) {
+        try (var _ = scratch;
+                var _ = own) {
+            checkSharedFiles();
+            if (changedSharedFile.isPresent()) {
+                String outcome = stopped == null ? ". It runs again with a copy of its own" : ". That file is not kept";
+                System.err.println("mobula: " + sharedChange() + outcome);
+                if (trial.iteration() == firstIteration) return;
+            }
             if (own != null) keep(own.written(checkpoints));
         }
     }

@@ -3,7 +3,8 @@ package io.mobula.python.tune;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
-import io.mobula.api.spi.PrintableText;
+import io.mobula.python.project.ProjectData;
+import io.mobula.python.project.SharedData;
 import io.mobula.python.project.WorkerSource;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -13,48 +14,52 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The private copy of the project for one task of a trial. In a shared folder, trials would load each other's models. */
-final class TrialFolder {
-    private record Stamp(boolean isLink, @Nullable Object key, long sizeBytes, FileTime modified) {}
+final class TrialFolder implements AutoCloseable {
+    private record Stamp(@Nullable Object key, long sizeBytes, FileTime modified) {}
 
     final Path path;
     private final Map<Path, Stamp> atStart;
+    private final Optional<SharedData> shared;
 
     TrialFolder(Path path, WorkerSource source) throws IOException, InterruptedException {
-        source.copyTo(path);
+        ProjectData data = source.unpackTo(path);
         this.path = path.toRealPath();
-        atStart = survey();
+        shared = SharedData.lend(data, path);
+        try {
+            atStart = survey();
+        } catch (IOException | RuntimeException failure) {
+            close();
+            throw failure;
+        }
     }
 
     /** The files that are new or changed, by their relative paths. The sweep keeps the checkpoints in another way. */
     SortedMap<String, Path> written(Set<Path> checkpoints) throws IOException {
         var files = new TreeMap<String, Path>();
         survey().forEach((file, stamp) -> {
-            if (!stamp.isLink
-                    && !stamp.equals(atStart.get(file))
-                    && checkpoints.stream().noneMatch(file::startsWith))
+            if (!stamp.equals(atStart.get(file)) && checkpoints.stream().noneMatch(file::startsWith))
                 files.put(path.relativize(file).toString(), file);
         });
         return files;
     }
 
-    /** Python replaces a link before it writes. A library in another language writes through it, to the file of all trials. */
-    void checkLinks() throws IOException {
-        for (Map.Entry<Path, Stamp> before : atStart.entrySet()) {
-            Path link = before.getKey();
-            if (!before.getValue().isLink || !Files.isRegularFile(link)) continue;
-            Stamp now = stampOf(link);
-            if (now.isLink && Objects.equals(now.key, before.getValue().key) && !now.equals(before.getValue()))
-                throw new IOException(PrintableText.of(path.relativize(link)
-                        + " has changed during this trial, and all trials share that file. If trials write it or do not need it, name it in "
-                        + IgnoreRules.OWN_FILE));
-        }
+    /** A file that has changed although the trials share it. Python replaces a link before it writes, but C does not. */
+    Optional<String> changedSharedFile() throws IOException {
+        return shared.isEmpty()
+                ? Optional.empty()
+                : shared.get().changes().stream().findFirst();
+    }
+
+    @Override
+    public void close() {
+        shared.ifPresent(SharedData::release);
     }
 
     private Map<Path, Stamp> survey() throws IOException {
@@ -69,13 +74,14 @@ final class TrialFolder {
             for (Path entry : entries) {
                 if (Files.isDirectory(entry, NOFOLLOW_LINKS)) {
                     if (!rules.ignoresFolder(entry) && !IgnoreRules.neverTravels(entry)) survey(entry, rules, stamps);
-                } else if (Files.isRegularFile(entry) && !rules.ignoresFile(entry)) stamps.put(entry, stampOf(entry));
+                } else if (Files.isRegularFile(entry, NOFOLLOW_LINKS) && !rules.ignoresFile(entry))
+                    stamps.put(entry, stampOf(entry));
             }
         }
     }
 
     private static Stamp stampOf(Path file) throws IOException {
         BasicFileAttributes facts = Files.readAttributes(file, BasicFileAttributes.class);
-        return new Stamp(Files.isSymbolicLink(file), facts.fileKey(), facts.size(), facts.lastModifiedTime());
+        return new Stamp(facts.fileKey(), facts.size(), facts.lastModifiedTime());
     }
 }

@@ -36,16 +36,17 @@ class ProgramPackTest {
         ProjectLayout layout = unpack();
         assertFalse(Files.exists(copy.resolve(".env")));
         for (String name : List.of("model", "main.py")) Files.writeString(project.resolve(name), "22");
-        layout.addData(copy, Optional.of(project));
+        layout.dataIn(Optional.of(project)).copyInto(copy);
         for (String name : List.of(".env", "main.py")) assertEquals("1", Files.readString(copy.resolve(name)));
         assertThrows(NoSuchFileException.class, () -> Files.readString(copy.resolve("model")));
     }
 
     @Test
-    void aFolderWithVeryManyFilesIsOneLink() throws Exception {
+    void aFolderWithVeryManyFilesIsOneEntry() throws Exception {
         Path images = Files.createDirectories(project.resolve("data/images"));
         for (int number = 0; number <= 10_000; number++) Files.createFile(images.resolve(number + ".png"));
-        unpack().addData(copy, Optional.of(project));
-        assertEquals(project.resolve("data"), Files.readSymbolicLink(copy.resolve("data")));
+        ProjectLayout layout = unpack();
+        assertEquals(List.of("data"), layout.sharedFolders());
+        assertEquals(List.of(), layout.data());
     }
 }

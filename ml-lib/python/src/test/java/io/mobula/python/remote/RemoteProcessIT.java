@@ -44,6 +44,7 @@ class RemoteProcessIT {
                 "libraries",
                 "scripts",
                 "files",
+                "data",
                 "pages"
             })
     void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {

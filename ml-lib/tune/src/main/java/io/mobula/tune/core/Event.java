@@ -82,7 +82,7 @@ public sealed interface Event {
         THREW_FINALLY,
         /** The task was lost, for example because its node died. */
         LOST,
-        /** The task was lost with a node that was being drained, which is no fault of the trial. */
+        /** The task was lost with a node that was being drained, or the data that it shared has changed. This counts as no attempt. */
         DRAINED,
         /** The code has not read its checkpoint, and must run from its start. This counts as no attempt. */
         CHECKPOINT_UNREAD
