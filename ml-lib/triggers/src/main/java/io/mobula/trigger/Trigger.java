@@ -53,16 +53,28 @@ public final class Trigger {
     private final Source source;
     private final Overlap overlap;
     private final boolean startsPaused;
+    /** Whether a schedule's rule for missed times follows its other options. */
+    private final boolean hasDefaultMissed;
 
     Trigger(String name, Source source, Overlap overlap) {
-        this(name, source, overlap, false);
+        this(name, source, overlap, false, false);
     }
 
-    private Trigger(String name, Source source, Overlap overlap, boolean startsPaused) {
+    private Trigger(String name, Source source, Overlap overlap, boolean startsPaused, boolean hasDefaultMissed) {
+        this.hasDefaultMissed = hasDefaultMissed;
         this.startsPaused = startsPaused;
         this.name = checkName("trigger", name);
-        this.source = source;
+        this.source =
+                hasDefaultMissed && source instanceof Source.Times times ? withDefaultMissed(times, overlap) : source;
         this.overlap = Objects.requireNonNull(overlap);
+    }
+
+    /** A time without a run leaves a gap in the data. Only a schedule whose options leave out times anyway can do without one. */
+    private static Source withDefaultMissed(Source.Times times, Overlap overlap) {
+        boolean leavesOutTimes = overlap == Overlap.SKIP
+                || overlap == Overlap.REPLACE
+                || times.unless().isPresent();
+        return new Source.Times(times.schedule(), leavesOutTimes ? Missed.LAST : Missed.ALL, times.unless());
     }
 
     /**
@@ -90,7 +102,7 @@ public final class Trigger {
     }
 
     private static Trigger times(String name, Schedule schedule) {
-        return new Trigger(name, new Source.Times(schedule, Missed.LAST, Optional.empty()), Overlap.QUEUE);
+        return new Trigger(name, new Source.Times(schedule, Missed.ALL, Optional.empty()), Overlap.QUEUE, false, true);
     }
 
     /**
@@ -182,7 +194,7 @@ public final class Trigger {
     /** Default: {@code QUEUE} for schedules, files and assets, {@code ALLOW} for webhooks, deadlines and the ends of runs. */
     public Trigger overlap(Overlap rule) {
         if (source instanceof Source.Stale) throw onlyFor("triggers that start a run, and not a refresh", "overlap");
-        return new Trigger(name, source, rule, startsPaused);
+        return new Trigger(name, source, rule, startsPaused, hasDefaultMissed);
     }
 
     /**
@@ -190,17 +202,18 @@ public final class Trigger {
      * no part of the stored trigger, and {@link #equals} ignores it.
      */
     public Trigger startPaused() {
-        return new Trigger(name, source, overlap, true);
+        return new Trigger(name, source, overlap, true, hasDefaultMissed);
     }
 
     public boolean startsPaused() {
         return startsPaused;
     }
 
-    /** For schedules. Default: {@code LAST}. */
+    /** For schedules. Default: {@code ALL}; with the overlap {@code SKIP} or {@code REPLACE} or with an "unless", {@code LAST}. */
     public Trigger missed(Missed rule) {
         Source.Times times = schedule("missed");
-        return with(new Source.Times(times.schedule(), Objects.requireNonNull(rule), times.unless()));
+        var changed = new Source.Times(times.schedule(), Objects.requireNonNull(rule), times.unless());
+        return new Trigger(name, changed, overlap, startsPaused, false);
     }
 
     /** For schedules: starts a run only if the other trigger has had no cause within this time before. */
@@ -340,7 +353,7 @@ public final class Trigger {
     }
 
     private Trigger with(Source changed) {
-        return new Trigger(name, changed, overlap, startsPaused);
+        return new Trigger(name, changed, overlap, startsPaused, hasDefaultMissed);
     }
 
     private Trigger withS3(String option, UnaryOperator<S3Access> change) {

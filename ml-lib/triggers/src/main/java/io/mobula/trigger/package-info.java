@@ -44,7 +44,7 @@
  *       runs.
  *   <li><b>Call {@code set} again after each change of the code.</b> The trigger keeps its progress, its queue and its
  *       pause.
- *   <li><b>By default, the runs of a schedule or of files wait for each other</b>, and after an outage only the latest
+ *   <li><b>By default, the runs of a schedule or of files wait for each other</b>, and after an outage each
  *       missed time runs. {@code overlap} and {@code missed} change that.
  * </ul>
  *

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
@@ -150,8 +152,22 @@ class TriggerRulesTest {
     }
 
     @Test
+    void anOutageLeavesNoGapUnlessTheScheduleMaySkipTimes() {
+        rig.set(HOURLY, WAITS);
+        rig.set(Trigger.every("skipping", HOUR).overlap(Overlap.SKIP), ECHO);
+        rig.advance("t", Duration.ofHours(3));
+        for (int number = 1; number <= 3; number++) {
+            rig.end("waits-" + number, SUCCEEDED);
+            rig.advance("t", Duration.ZERO);
+        }
+        rig.advance("skipping", Duration.ZERO);
+        assertEquals(hours(1, 2, 3), rig.keys(WAITS));
+        assertEquals(List.of("skipping@2026-03-01T03:00:00Z"), rig.keys(ECHO));
+    }
+
+    @Test
     void aClockThatJumpsRepeatsNoTimeAndStallsNothing() {
-        rig.set(HOURLY.overlap(Overlap.ALLOW), ECHO);
+        rig.set(HOURLY.missed(Missed.LAST).overlap(Overlap.ALLOW), ECHO);
         rig.advance("t", HOUR);
         rig.advance("t", Duration.ofDays(3_653));
         rig.advance("t", Duration.ofDays(-3_653).minusMinutes(30));
@@ -331,6 +347,30 @@ class TriggerRulesTest {
                         List.of(growing.toString()),
                         List.of(inbox.resolve("old.csv").toString())),
                 rig.causes().stream().map(Cause::files).toList());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileWaitsForItsSlowWriterButNotForAReader(@TempDir Path inbox) throws IOException {
+        rig.clock.set(1_000);
+        rig.set(Trigger.files("t", inbox.toString()).overlap(Overlap.ALLOW), ECHO);
+        rig.advance("t", HOUR);
+        Path file = inbox.resolve("slow.csv");
+        try (var writer = Files.newOutputStream(inbox.resolve(".part"))) {
+            writer.write(1);
+            Files.move(inbox.resolve(".part"), file);
+            for (int i = 0; i < 3; i++) rig.advance("t", HOUR);
+            assertEquals(List.of(), rig.causes());
+            assertTrue(
+                    rig.triggers.status("t").problem().contains("slow.csv starts no run while a process has it open"));
+        }
+        try (var _ = Files.newInputStream(file)) {
+            rig.advance("t", HOUR);
+        }
+        assertEquals(
+                List.of(List.of(file.toString())),
+                rig.causes().stream().map(Cause::files).toList());
+        assertEquals("", rig.triggers.status("t").problem());
     }
 
     private static long statusMillis(Path file) throws IOException {

@@ -47,8 +47,8 @@ class TriggerTest {
     void eachKindDescribesItselfWithItsDocumentedDefaults() {
         assertEquals(
                 List.of(
-                        "t: cron 30 2 * * * (Europe/Berlin); overlap: queue; missed: last",
-                        "t: every 15 min; overlap: queue; missed: last",
+                        "t: cron 30 2 * * * (Europe/Berlin); overlap: queue; missed: all",
+                        "t: every 15 min; overlap: queue; missed: all",
                         "t: once at 2026-03-01T12:00:00Z; overlap: queue",
                         "t: webhook signed with the secret key; overlap: allow",
                         "t: files in /inbox; overlap: queue; looks every 10 s",

@@ -11,6 +11,7 @@ import io.mobula.trigger.files.FileFilter;
 import io.mobula.trigger.files.FolderListing;
 import io.mobula.trigger.files.ListedFile;
 import io.mobula.trigger.files.Listing;
+import io.mobula.trigger.files.OpenWriters;
 import io.mobula.trigger.files.RenamedFiles;
 import io.mobula.trigger.files.S3Listing;
 import io.mobula.trigger.log.PendingCause;
@@ -30,12 +31,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds new and changed files. A file is complete when two listings in a row show it the same, or if it was renamed into place. */
+/** Finds new and changed files. A file is complete when two listings in a row show it the same, or if it was renamed into place,
+ * unless a process has it open for writing. */
 public final class ChangedFiles implements CauseFinder {
     private static final int MOST_FILES_PER_RUN = 1_000;
     private static final int MOST_CHARS_PER_RUN = 500_000;
@@ -101,9 +104,14 @@ public final class ChangedFiles implements CauseFinder {
         askedPauseMillis = 0;
         try {
             Listing listing = listOnPlatformThread(source, OptionalLong.empty());
-            look(trigger, known, listing.files());
+            Set<ListedFile> unfinished = look(trigger, known, listing.files());
             renamed.watch(listing);
-            problem = listing.problem().orElse("");
+            problem = listing.problem()
+                    .or(() -> unfinished.stream()
+                            .map(ListedFile::address)
+                            .min(Comparator.naturalOrder())
+                            .map(file -> "The file " + file + " starts no run while a process has it open for writing"))
+                    .orElse("");
         } catch (IOException failure) {
             problem = String.valueOf(failure.getMessage());
             askedPauseMillis = RetryAfter.of(failure).toMillis();
@@ -121,9 +129,13 @@ public final class ChangedFiles implements CauseFinder {
         return !ready.isEmpty();
     }
 
-    /** A disk that hangs would block the carrier of a virtual thread, and with it other triggers. */
     private Listing listOnPlatformThread(Source.NewFiles watched, OptionalLong movedBeforeMillis) throws IOException {
-        var listing = new FutureTask<>(() -> list(watched, client.storage().secrets(), movedBeforeMillis));
+        return onPlatformThread(() -> list(watched, client.storage().secrets(), movedBeforeMillis));
+    }
+
+    /** A disk that hangs would block the carrier of a virtual thread, and with it other triggers. */
+    private static <T> T onPlatformThread(Callable<T> reading) throws IOException {
+        var listing = new FutureTask<>(reading);
         Thread.ofPlatform().daemon().name("mobula-listing").start(listing);
         try {
             return listing.get();
@@ -136,15 +148,23 @@ public final class ChangedFiles implements CauseFinder {
         }
     }
 
-    private void look(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) throws IOException {
+    /** Returns the unchanged files that still have a writer. */
+    private Set<ListedFile> look(StoredTrigger trigger, KnownFiles known, List<ListedFile> files) throws IOException {
         Set<Long> before = existing;
         existing = files.stream().map(ListedFile::fingerprint).collect(Collectors.toCollection(HashSet::new));
-        if (trigger.state().position().isListed())
-            files.stream()
-                    .filter(file -> before.contains(file.fingerprint()) && !known.contains(file.fingerprint()))
-                    .sorted(Comparator.comparing(ListedFile::address))
-                    .forEach(ready::add);
-        else ignoreOld(trigger, known);
+        if (!trigger.state().position().isListed()) {
+            ignoreOld(trigger, known);
+            return Set.of();
+        }
+        List<ListedFile> unchanged = files.stream()
+                .filter(file -> before.contains(file.fingerprint()) && !known.contains(file.fingerprint()))
+                .sorted(Comparator.comparing(ListedFile::address))
+                .toList();
+        Set<ListedFile> unfinished = unchanged.isEmpty() || source.isInS3()
+                ? Set.of()
+                : onPlatformThread(() -> OpenWriters.among(unchanged));
+        unchanged.stream().filter(file -> !unfinished.contains(file)).forEach(ready::add);
+        return unfinished;
     }
 
     /** Marks the files from before the trigger as handled. */

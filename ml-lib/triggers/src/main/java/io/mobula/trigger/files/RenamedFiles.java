@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Finds the files that were renamed into the folders of one trigger. They are complete, and need not wait for two listings.
  *
  * <p>Java reports a rename as a creation. But a file that is created in place gets its contents by writes, and each write has an
- * event. So a file was renamed if it has contents without such an event. All doubtful cases are left to the listings.
+ * event. So a file was renamed if it has contents without such an event. It is complete if nobody has it open for writing.
+ * All doubtful cases are left to the listings.
  *
  * <p>Thread safety: any thread, but only one delivers events.
  */
@@ -111,6 +112,7 @@ public final class RenamedFiles {
         });
         candidates.keySet().removeAll(quiet.keySet());
         quiet.entrySet().removeIf(file -> !read(file.getKey()).equals(Optional.of(file.getValue())));
+        quiet.values().removeAll(OpenWriters.among(quiet.values()));
         synchronized (this) {
             if (complete.size() < MAX_FILES) complete.putAll(quiet);
             if (!complete.isEmpty()) arrival.complete(true);
@@ -118,7 +120,8 @@ public final class RenamedFiles {
         return candidates.isEmpty();
     }
 
-    /** Empty if the file may be written without an event: through another link, or by a first write that has not returned. */
+    /** Empty if the file may be written without an event: through another link, or by a first write that has not returned.
+     * Also empty if it is of a user whose open files cannot be seen. */
     private static Optional<ListedFile> read(Path file) {
         try {
             Map<String, Object> status = Files.readAttributes(file, "unix:ctime,nlink", LinkOption.NOFOLLOW_LINKS);
@@ -129,7 +132,10 @@ public final class RenamedFiles {
                             && renamed.compareTo(attributes.lastModifiedTime()) > 0
                             && attributes.size() > 0)
                     || attributes.size() % PAGE_BYTES != 0;
-            return attributes.isRegularFile() && Objects.equals(status.get("nlink"), 1) && isAtRest
+            return attributes.isRegularFile()
+                            && Objects.equals(status.get("nlink"), 1)
+                            && isAtRest
+                            && OpenWriters.seesOwnerOf(file)
                     ? Optional.of(ListedFile.of(file, attributes))
                     : Optional.empty();
         } catch (IOException gone) {

@@ -48,6 +48,17 @@ class RenamedFilesTest {
     }
 
     @Test
+    void aFileThatIsStillOpenForWritingIsLeftToTheListings(@TempDir Path inbox) throws IOException {
+        var renamed = new RenamedFiles(inbox.toString(), new FileFilter("*"));
+        try (OutputStream half = Files.newOutputStream(inbox.resolve(".part"))) {
+            half.write(1);
+            renamed.appeared(Files.move(inbox.resolve(".part"), inbox.resolve("half")), 0);
+            assertTrue(renamed.settle(RenamedFiles.QUIET_NANOS));
+        }
+        assertEquals(List.of(), renamed.take());
+    }
+
+    @Test
     void aFileThatGrowsOrWhoseEventsAreLostIsLeftToTheListings(@TempDir Path inbox) throws IOException {
         var renamed = new RenamedFiles(inbox.toString(), new FileFilter("*"));
         renamed.appeared(Files.writeString(inbox.resolve("lost"), "a"), 0);

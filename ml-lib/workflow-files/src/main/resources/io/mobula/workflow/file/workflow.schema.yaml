@@ -175,7 +175,7 @@ properties:
             fired: {$ref: "#/definitions/text", description: The name of the trigger.}
             succeeded: {$ref: "#/definitions/text", description: The name of the workflow.}
             within: {$ref: "#/definitions/time", description: How far to look back from the scheduled time.}
-        missed: {enum: [last, all, none], description: "Which of the times that passed during an outage get a run. Default: last."}
+        missed: {enum: [last, all, none], description: "Which of the times that passed during an outage get a run. Default: all; last if the schedule may leave out times by its overlap or an unless."}
         overlap: {enum: [queue, skip, replace, allow], description: What happens while the trigger's latest run has not ended.}
         when: {$ref: "#/definitions/condition", description: The trigger exists only if this constant condition holds.}
         start-paused: {$ref: "#/definitions/condition", description: A new trigger is paused until somebody resumes it.}
