@@ -281,7 +281,10 @@ class StoredShopTest {
 
     private static void assertFailsAndStopsWaiting(Run<String> run) throws InterruptedException {
         Trace.until(() -> stateOf(run, "note").equals(Optional.of(StepStatus.State.WAITING)));
-        run.send(GO, false);
+        // A refusal would skip the step "accept". It fails if the approval has no answer to read.
+        run.kill();
+        assertThrows(RuntimeException.class, () -> run.result(LIMIT));
+        run.markDone("go", "No answer");
         assertThrows(RuntimeException.class, () -> run.result(LIMIT));
         assertEquals(RunStatus.State.FAILED, run.status().state());
         assertEquals(Optional.of(StepStatus.State.FAILED), stateOf(run, "accept"));

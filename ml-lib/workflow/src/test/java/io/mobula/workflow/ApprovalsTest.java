@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 class ApprovalsTest extends OneSession {
     private static final Signal<Boolean> OK = Signal.of("ok", Boolean.class);
+
+    private static Workflow<Void, String> reading(Join rule) {
+        return Workflow.define("recorded", (w, _) -> {
+            var ok = w.signal(OK);
+            var reader = w.task("reader").join(rule).run(() -> "answer " + ok.get());
+            return w.task("last", () -> reader.get());
+        });
+    }
+
+    @Test
+    void aStepThatHasRunAfterARefusalKeepsItsResultInAReplay() {
+        Run<String> old = workflows.start(reading(Join.ALL_DONE), null);
+        old.send(OK, false);
+        assertEquals("answer false", old.result());
+        Run<String> guarded =
+                workflows.find(reading(Join.ALL_SUCCEEDED), old.id()).orElseThrow();
+        guarded.retryFrom("last");
+        assertEquals("answer false", guarded.result());
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
