@@ -1,4 +1,4 @@
-"""Starts the program of `mobula preview PROGRAM.py`.
+"""Starts the program of `mobula preview --run-program PROGRAM.py`.
 
 The command does not set the variable itself: a package of an earlier release would ignore it, and start the work.
 """

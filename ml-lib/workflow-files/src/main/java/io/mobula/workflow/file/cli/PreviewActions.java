@@ -44,21 +44,21 @@ public record PreviewActions(Console console, WorkflowActions files, Predicate<S
             name = "preview",
             customSynopsis = {
                 "mobula preview NAME [JSON] [OPTION...]",
-                "       mobula preview [-cp PATH] PROGRAM [ARGUMENT...]"
+                "       mobula preview --run-program [-cp PATH] PROGRAM [ARGUMENT...]"
             },
             description = {
                 SUMMARY + " No step and no trial runs.",
                 "",
                 "The answer is about a retry of a run, or a refresh of an asset. For a workflow or its file it is about a refresh of its assets, or else about a new run.",
                 "",
-                "A PROGRAM is a .java, .jar or .py file. It ends at its first workflow, sweep or training run that has work. Its code and tasks before that run as always."
+                "A PROGRAM is a .java, .jar or .py file. It ends at its first workflow, sweep or training run that has work. Its code and tasks before that really run."
             },
             footer = {
                 "",
                 "Examples:",
                 "  mobula preview nightly.yaml",
                 "  mobula preview nightly-7 --file nightly.yaml",
-                "  mobula preview search.py"
+                "  mobula preview --run-program search.py"
             })
     int preview(
             @Parameters(paramLabel = "NAME", description = "A run, an asset, a registered workflow or a workflow file.")
@@ -163,7 +163,7 @@ public record PreviewActions(Console console, WorkflowActions files, Predicate<S
         if (Files.isRegularFile(Path.of(name)))
             throw new IllegalArgumentException(
                     "If " + quoted
-                            + " is a workflow file, add `--as file`. A program must be a .java, .jar or .py file, and stand directly after `mobula preview`");
+                            + " is a workflow file, add `--as file`. A program must be a .java, .jar or .py file, and stand directly after `mobula preview --run-program`");
         throw new IllegalArgumentException(
                 "No file, run, registered workflow or registered asset has the name " + quoted
                         + ". For a sweep, or for a workflow that is not registered, name its file or its program. `mobula runs` lists the runs");
