@@ -198,7 +198,7 @@ class ApplyTest extends FolderTests {
     }
 
     @Test
-    void aSingleFileMayMoveWithEditsButNotReplaceAnotherWorkflow() throws IOException {
+    void aSingleFileNeverReplacesTheWorkflowOfAnotherFolder() throws IOException {
         String text = flow("daily") + YEARLY;
         assertEquals(0, applyFile(put("a/daily.yaml", text)).exitCode());
         assertContains("is up to date", applyFile(put("b/daily.yaml", text)).out());
@@ -208,10 +208,10 @@ class ApplyTest extends FolderTests {
         assertEquals(
                 1, applyFile(put("b/daily.yaml", text.replace("{a:", "{b:"))).exitCode());
         assertEquals(List.of("daily.yearly"), triggers());
-        Printed moved = applyFile(put("b/daily.yaml", text.replace("value: 1", "value: 2")));
-        assertContains("~ the source", moved.out());
-        assertContains("b/daily.yaml replaces the workflow daily of", moved.err());
-        assertEquals("", applyFile(put("b/daily.yaml", text)).err());
+        Printed similar = applyFile(put("b/daily.yaml", text.replace("value: 1", "value: 2")));
+        assertEquals(1, similar.exitCode());
+        assertContains("--take-over", similar.err());
+        assertContains("is up to date", applyFile(put("a/daily.yaml", text)).out());
     }
 
     @Test

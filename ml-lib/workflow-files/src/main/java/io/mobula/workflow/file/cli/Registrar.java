@@ -4,7 +4,6 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.notification.Notifications;
 import io.mobula.run.cli.Console;
-import io.mobula.run.log.Claim;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Triggers;
 import io.mobula.workflow.Fingerprint;
@@ -103,7 +102,6 @@ record Registrar(Console console, Optional<String> source, boolean takesOver, bo
         }
         refusals.forEach(refusal -> console.warn(refusal + "."));
         if (!refusals.isEmpty()) return 1;
-        for (WorkflowChange change : changes) if (replacesOtherFile(change)) console.warn(movedWarning(change));
         brokenReferences(state, changes).warnings().forEach(console::warn);
         action.accept(state, changes);
         return 0;
@@ -120,10 +118,10 @@ record Registrar(Console console, Optional<String> source, boolean takesOver, bo
         return Origin.of(manifest.sourceName(source), file.path());
     }
 
-    /** Scripts for earlier releases name no source. So a file may replace what no source owns, and may move with its edits. */
+    /** Scripts for earlier releases name no source. So a file may replace what no source owns. */
     private Stream<String> refusals(WorkflowChange change, ProjectState state) {
         return Stream.concat(
-                change.refusal().filter(_ -> replacesOtherFile(change) && !isMovedEdit(change)).stream(),
+                change.refusal().filter(_ -> replacesOtherFile(change)).stream(),
                 change.foreignAttachments().stream()
                         .filter(old -> state.claims().find(old.workflow()).isPresent())
                         .map(change::refusal));
@@ -136,20 +134,6 @@ record Registrar(Console console, Optional<String> source, boolean takesOver, bo
 
     private boolean replacesOtherFile(WorkflowChange change) {
         return !takesOver && change.owner().isPresent() && change.refusal().isPresent() && !isCopy(change);
-    }
-
-    private static String movedWarning(WorkflowChange change) {
-        Claim owner = change.owner().orElseThrow();
-        return "Warning: %s replaces the workflow %s of %s, because it looks like that file after a move. If it is another workflow, rename it and apply both files. With a source in each folder's %s, this is refused."
-                .formatted(change.file().path(), change.name(), owner.file().orElse(owner.source()), Manifest.FILE);
-    }
-
-    private static boolean isMovedEdit(WorkflowChange change) {
-        Claim owner = change.owner().orElseThrow();
-        return !owner.isNamed()
-                && (Places.isLocal(owner.source())
-                        || Places.isLocal(change.claim().source()))
-                && change.resemblesRegistered();
     }
 
     private void print(WorkflowChange change, String ifNew, String ifChanged, String version) {

@@ -7,7 +7,6 @@ import io.mobula.run.log.Claim;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.BackfillStatus;
 import io.mobula.trigger.Triggers;
-import io.mobula.workflow.Graph;
 import io.mobula.workflow.WorkflowVersions;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.file.folder.SharedVariables;
@@ -178,17 +177,6 @@ final class WorkflowChange {
     String refusal(Attachment foreign) {
         return "The %s of %s exists, and is not of workflow %s. Choose another key, or replace it with --take-over"
                 .formatted(AttachmentChanges.title(foreign), file.path(), name());
-    }
-
-    /** Whether the file keeps all triggers and notifications of the workflow, and at least one of its steps. */
-    boolean resemblesRegistered() {
-        List<String> known = versions().current().stream()
-                .flatMap(number -> versions().graph(number).nodes().stream())
-                .map(Graph.Node::path)
-                .toList();
-        return attached.toRemove().isEmpty()
-                && (known.isEmpty()
-                        || file.workflow().graph().nodes().stream().anyMatch(node -> known.contains(node.path())));
     }
 
     /** One line for each secret of a step that the project lacks. */

@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Names a folder so that all checkouts of its repository agree: {@code git:example.org/data/flows/daily}. Outside a
@@ -47,11 +46,6 @@ public final class Places {
 
     public static String below(String place, Path relative) {
         return relative.toString().isEmpty() ? place : place + "/" + relative;
-    }
-
-    /** Whether another copy of the same files may have another name. */
-    public static boolean isLocal(String place) {
-        return Stream.of("folder:", UPLOAD, "git:/").anyMatch(place::startsWith);
     }
 
     /** The folder and those above it, as far as the root of its repository or upload. */
