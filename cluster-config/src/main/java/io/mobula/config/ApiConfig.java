@@ -26,6 +26,9 @@ public record ApiConfig(
     /** The file in a node's data folder that holds the server's address. */
     public static final String URL_FILE = "api.url";
 
+    /** A file beside the nodes' data folders. The server pauses all triggers before it runs any, and then deletes this file. */
+    public static final String PAUSE_FILE = "pause-triggers";
+
     /**
      * The preferred port.
      *

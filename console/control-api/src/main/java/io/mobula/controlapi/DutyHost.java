@@ -2,7 +2,9 @@ package io.mobula.controlapi;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.apirelay.ServerProcess;
+import io.mobula.config.ApiConfig;
 import io.mobula.controlapi.operation.Backend;
 import io.mobula.controlapi.operation.PerProject;
 import io.mobula.notification.exec.NotificationWorker;
@@ -10,15 +12,21 @@ import io.mobula.notification.lineage.exec.LineageWorker;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Duties;
 import io.mobula.run.duty.Duty;
+import io.mobula.run.record.RecordJournal;
 import io.mobula.run.refresh.RefreshSource;
 import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.trigger.exec.TriggerWorker;
+import io.mobula.trigger.log.StoredTrigger;
+import io.mobula.trigger.log.TriggerStore;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -32,6 +40,7 @@ final class DutyHost implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DutyHost.class);
 
     private final PerProject<Backend> backends;
+    private final Optional<Path> pauseFile;
     /** Only {@link #thread} changes it. */
     private final Map<ProjectName, Duties> running = new ConcurrentHashMap<>();
 
@@ -39,7 +48,9 @@ final class DutyHost implements AutoCloseable {
     private volatile boolean inCharge;
     private volatile boolean closed;
 
-    DutyHost(PerProject<Backend> backends) {
+    /** @param pauseFile see {@link ApiConfig#PAUSE_FILE} */
+    DutyHost(PerProject<Backend> backends, Optional<Path> pauseFile) {
+        this.pauseFile = pauseFile;
         this.backends = backends;
         this.thread = Thread.ofVirtual().name("api-duties").unstarted(this::follow);
     }
@@ -62,12 +73,26 @@ final class DutyHost implements AutoCloseable {
     private void follow() {
         for (; !closed; LockSupport.parkNanos(INTERVAL.toNanos())) {
             try {
-                runOnly(inCharge ? backends.names() : List.of());
-            } catch (RuntimeException failure) {
+                boolean works = inCharge;
+                if (works && running.isEmpty()) pauseIfRestored();
+                runOnly(works ? backends.names() : List.of());
+            } catch (IOException | RuntimeException failure) {
                 if (!closed) LOG.warn("Triggers wait for a connection to the cluster: {}", failure.toString());
             }
         }
         runOnly(List.of());
+    }
+
+    /** The triggers would repeat the work that the saved cluster has done since its backup. */
+    private void pauseIfRestored() throws IOException {
+        if (pauseFile.filter(Files::exists).isEmpty()) return;
+        for (ProjectName project : backends.names()) {
+            var triggers = new TriggerStore(
+                    RecordJournal.of(RunStorage.of(backends.of(project).session())));
+            for (StoredTrigger trigger : triggers.list())
+                triggers.setPaused(trigger.name(), true, System.currentTimeMillis());
+        }
+        Files.deleteIfExists(pauseFile.orElseThrow());
     }
 
     private void runOnly(List<ProjectName> wanted) {

@@ -5,6 +5,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.Services;
+import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.StoredWork;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.ActorSource.State;
@@ -13,6 +14,7 @@ import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +48,10 @@ public final class RunsAndDeployments implements StoredWork {
                     var _ = RecordJournal.of(RunStorage.of(session))
                             .find("any"); // blocks until the journal has a leader
                     List<Actor> actors = services.actors().get().actors(target);
-                    Optional<String> missing = missingActor(actors).or(() -> missingInAnyProject(session, actors));
+                    Optional<String> missing = missingActor(actors)
+                            .or(() -> missingInAnyProject(session, actors))
+                            .or(() -> Optional.of("the pause of the restored triggers")
+                                    .filter(_ -> Files.exists(new ClusterFolder(folder).pauseFile())));
                     if (missing.isEmpty()) return;
                     waitsFor.accept(missing.get());
                 } catch (MobulaException notYet) {

@@ -49,7 +49,9 @@ public final class ServerMain {
         Path folder = ConnectTarget.folder(ConnectOptions.defaults(), environment);
         try (var backend = new ClusterBackend(target, Services.installed(), folder);
                 var api = new ControlApi(backend, target.token(), settings(List.of(arguments)));
-                var duties = new DutyHost(api.backends());
+                var duties = new DutyHost(
+                        api.backends(),
+                        value(List.of(arguments), "--pause-file").map(Path::of));
                 var _ = new Upkeep(backend, duties::isInCharge)) {
             collector(List.of(arguments)).ifPresent(api::pushMetricsTo);
             duties.obey(System.in);

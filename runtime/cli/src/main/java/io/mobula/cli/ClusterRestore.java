@@ -25,7 +25,7 @@ final class ClusterRestore extends Subcommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ClusterArchive.restore(file, folder.folder());
-        console.line("Restored the cluster. Start it with `mobula cluster up --dir %s`."
+        console.line("Restored the cluster, with its triggers paused. Start it with `mobula cluster up --dir %s`."
                 .formatted(folder.folder().dir()));
         return Main.OK;
     }

@@ -67,7 +67,7 @@ final class NodeApi implements AutoCloseable {
     synchronized void listen(Supplier<Optional<JournalLog>> journal) {
         if (closed) return;
         boolean installed = NodeApi.class.getResource("/" + SERVER_MAIN.replace('.', '/') + ".class") != null;
-        if (installed) DutyWatch.start(journal, server);
+        if (installed) DutyWatch.start(journal, server, pauseFile());
         try {
             if (installed && config.port().isPresent()) open(config.port().get());
             else Files.deleteIfExists(urlFile);
@@ -124,7 +124,8 @@ final class NodeApi implements AutoCloseable {
     /** The token is passed in the environment, because other accounts can read a process's arguments. */
     private ProcessBuilder command(Path socket) {
         var command = new ArrayList<>(ExecutorCommand.here(setup.config()).forServer(SERVER_MAIN, config.heapBytes()));
-        command.addAll(List.of("--socket", socket.toString()));
+        command.addAll(List.of(
+                "--socket", socket.toString(), "--pause-file", pauseFile().toString()));
         for (String origin : config.allowedOrigins()) command.addAll(List.of("--allow-origin", origin));
         if (config.tls()) {
             TlsConfig.Files files = setup.config().tls().files().orElseThrow();
@@ -148,6 +149,10 @@ final class NodeApi implements AutoCloseable {
                 .accounts()
                 .forEach((project, account) -> builder.environment().put(Account.VARIABLE_PREFIX + project, account));
         return builder;
+    }
+
+    private Path pauseFile() {
+        return setup.config().node().dataDir().toAbsolutePath().normalize().resolveSibling(ApiConfig.PAUSE_FILE);
     }
 
     private void warn(String text) {

@@ -151,7 +151,11 @@ record BackupActions(Console console) {
                 throw new IllegalArgumentException(
                         ofStopped.get()
                                 + " is the backup of a stopped cluster, with its token and settings. Leave out --token-file, --config and --lost-token.");
-            stopped().restore(ofStopped.get());
+            try {
+                stopped().restore(ofStopped.get(), resumesTriggers);
+            } catch (IOException failure) {
+                throw BackupFailures.of("Cannot restore " + location, failure);
+            }
             return;
         }
         if (config.isPresent() && tokenFile.isPresent())

@@ -29,9 +29,13 @@ record StoppedBackups(Console console, ClusterFolder cluster) {
         console.print("The backup of a stopped cluster in " + file + " is undamaged.");
     }
 
-    void restore(Path file) {
+    void restore(Path file, boolean resumesTriggers) throws IOException {
         ClusterArchive.restore(file, cluster);
+        if (resumesTriggers) Files.delete(cluster.pauseFile());
         console.print(
                 "Restored %s. Start the cluster with `mobula cluster up --dir %s`.".formatted(file, cluster.dir()));
+        if (!resumesTriggers)
+            console.warn(
+                    "Its triggers start paused, because they would repeat the work that was done after the backup. Use `mobula triggers resume NAME`, or restore with --resume-triggers.");
     }
 }

@@ -68,6 +68,18 @@ class StoppedBackupsTest {
     }
 
     @Test
+    void onlyAnOptionLetsTheRestoredTriggersContinue() {
+        Path file = create();
+        Path resumed = temp.resolve("resumed");
+
+        assertTrue(mobula(0, "backup", "restore", file, "--dir", restored).contains("triggers start paused"));
+        mobula(0, "backup", "restore", file, "--resume-triggers", "--dir", resumed);
+
+        assertTrue(Files.exists(new ClusterFolder(restored).pauseFile()));
+        assertFalse(Files.exists(new ClusterFolder(resumed).pauseFile()));
+    }
+
+    @Test
     void theEarlierSpellingsAreHiddenAndWorkWithTheSameFiles() throws IOException {
         Path monday = temp.resolve("monday.zip");
         mobula(0, "cluster", "backup", monday, "--dir", saved);

@@ -170,7 +170,8 @@ public final class ClusterArchive {
         }
     }
 
-    /** Unpacks a backup into a folder that has no cluster. A damaged backup leaves no files there. */
+    /** Unpacks a backup into a folder that has no cluster. Its triggers are paused at its first start. A damaged
+     * backup leaves no files there. */
     public static void restore(Path archive, ClusterFolder folder) {
         for (String part : PARTS)
             if (Files.exists(folder.dir().resolve(part)))
@@ -187,6 +188,9 @@ public final class ClusterArchive {
             Path draft = Files.createTempDirectory(folder.dir(), "restoring");
             try {
                 for (ZipEntry entry : Collections.list(zip.entries())) unpack(zip, entry, draft);
+                Path pauseFile = new ClusterFolder(draft).pauseFile();
+                ClusterFolder.createPrivateFolder(pauseFile.getParent());
+                AtomicFile.force(Files.writeString(pauseFile, ""));
                 for (String part : PARTS)
                     if (Files.exists(draft.resolve(part)))
                         Files.move(draft.resolve(part), folder.dir().resolve(part));

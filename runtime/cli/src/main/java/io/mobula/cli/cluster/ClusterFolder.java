@@ -6,6 +6,7 @@ import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.FileErrors;
+import io.mobula.config.ApiConfig;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
@@ -74,6 +75,11 @@ public record ClusterFolder(Path dir) {
 
     public Path nodes() {
         return dir.resolve("nodes");
+    }
+
+    /** See {@link ApiConfig#PAUSE_FILE}. */
+    public Path pauseFile() {
+        return nodes().resolve(ApiConfig.PAUSE_FILE);
     }
 
     Path nodeConf(String node) {
