@@ -47,6 +47,12 @@
       <artifactId>lincheck</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <version>${version.sqlite}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

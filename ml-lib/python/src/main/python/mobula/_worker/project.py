@@ -8,7 +8,7 @@ from pathlib import Path
 from mobula._settings import imports
 from mobula._snapshot import code_hash, digest
 from mobula._values import moved_paths
-from mobula._worker import folders, ignored, linked, targets
+from mobula._worker import appends, folders, ignored, linked, targets
 
 _LAYOUT = ".mobula-layout.json"
 _NO_FOLDER = "This node has not got the program's data. Start the program again, without MOBULA_FILES=off"
@@ -25,6 +25,7 @@ def use_folder(original: str, top: str, withheld: list[str], remedy: str) -> Non
     sys.path += filter(None, os.environ.get("MOBULA_FURTHER_PACKAGES", "").split(os.pathsep))
     if top != original:
         moved_paths.use_copy(original, top)
+        appends.note_in(top)
     if withheld:
         ignored.guard_paths(top, withheld, remedy)
 

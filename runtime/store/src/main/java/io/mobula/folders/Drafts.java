@@ -25,6 +25,8 @@ final class Drafts implements AutoCloseable {
     /** The most changes that are fetched or sent together. */
     static final int MAX_FILES = 256;
 
+    static final String ENDING = ".part";
+
     private static final int MAX_PARALLEL_FETCHES = 8;
 
     private final Path folder;
@@ -60,7 +62,7 @@ final class Drafts implements AutoCloseable {
     }
 
     private boolean fetchFrom(BlobFetcher source, FileEntry file) {
-        Path draft = byPath.computeIfAbsent(file.getPath(), _ -> folder.resolve(UUID.randomUUID() + ".part"));
+        Path draft = byPath.computeIfAbsent(file.getPath(), _ -> folder.resolve(UUID.randomUUID() + ENDING));
         try (var out = new CheckedOutput(Files.newOutputStream(draft))) {
             if (out.fill(source, file)) return true;
             progress.accept(-Files.size(draft));

@@ -80,20 +80,28 @@ final class EndedProgram implements FolderAuthority {
 
     @Override
     public Outcome commit(List<Change> changes) throws IOException {
-        Map<Boolean, List<Change>> byIsOwn = changes.stream()
-                .collect(Collectors.partitioningBy(
-                        change -> ownLogs().contains(change.getAfter().getPath())));
+        var forAll = new ArrayList<Change>();
+        var aside = new ArrayList<Change>();
+        var lostDatabases = new ArrayList<Change>();
+        for (List<Change> group : SqliteFiles.groups(changes, Change::getAfter)) {
+            if (group.size() == 1)
+                (ownLogs().contains(group.getFirst().getAfter().getPath()) ? aside : forAll).addAll(group);
+            else if (group.stream().allMatch(this::beginsAtSavedState))
+                group.stream().filter(this::needsSaving).forEach(forAll::add);
+            else if (!group.stream().allMatch(Entries::keepsContent)) lostDatabases.addAll(group);
+        }
         SavedChanges.Result first = shared.save(
-                byIsOwn.get(false),
+                forAll,
                 index.root(),
                 (change, present) ->
                         present.map(other -> replaces(change, other)).orElse(true)
                                 ? Optional.of(following(change, present))
                                 : Optional.empty());
-        var aside = new ArrayList<>(byIsOwn.get(true));
-        var conflicts = new ArrayList<Change>();
+        aside.addAll(lostDatabases);
+        var conflicts = new ArrayList<>(lostDatabases);
+        lostDatabases.forEach(part -> reportedConflicts.remove(part.getAfter().getPath())); // each lost row fails
         for (Change refused : first.refused()) {
-            if (Entries.haveSameContent(refused.getBefore(), refused.getAfter())) continue;
+            if (Entries.keepsContent(refused)) continue;
             aside.add(refused);
             if (refused.getIsAppended()) ownLogs().add(refused.getAfter().getPath());
             else conflicts.add(refused);
@@ -103,7 +111,26 @@ final class EndedProgram implements FolderAuthority {
         var unread = new HashSet<>(first.unread());
         unread.addAll(second.unread());
         return new Outcome(
-                FIRST_VERSION + Math.max(first.transaction(), second.transaction()), unread, firstNew(conflicts));
+                FIRST_VERSION + Math.max(first.transaction(), second.transaction()),
+                unread,
+                conflicts.stream().map(change -> change.getAfter().getPath()).collect(Collectors.toSet()),
+                firstNew(conflicts));
+    }
+
+    private Optional<SavedChange> savedFor(Change change) {
+        return shared.find(change.getAfter().getPath()).map(SavedChanges.Saved::header);
+    }
+
+    private boolean beginsAtSavedState(Change part) {
+        return savedFor(part).stream()
+                .allMatch(saved -> isOutdated(saved)
+                        || Entries.haveSameContent(
+                                part.getBefore(), saved.getChange().getAfter()));
+    }
+
+    /** The program's folder must get all parts of a database, so an unchanged one is saved once after each delivery. */
+    private boolean needsSaving(Change part) {
+        return !SqliteFiles.isUnchanged(part) || savedFor(part).stream().allMatch(SavedChange::getIsDelivered);
     }
 
     /** Two nodes that have made a file longer by equal bytes may each have appended them. */
@@ -114,7 +141,12 @@ final class EndedProgram implements FolderAuthority {
                 (beforeBytes > 0 || change.getIsAppended()) && change.getAfter().getSizeBytes() > beforeBytes;
         return isOutdated(present)
                 || Entries.haveSameContent(change.getBefore(), other)
-                || (Entries.haveSameContent(change.getAfter(), other) && !mayAppend);
+                || (Entries.haveSameContent(change.getAfter(), other) && !mayAppend && !isOfDatabase(change));
+    }
+
+    private boolean isOfDatabase(Change change) {
+        return SqliteFiles.isDatabase(
+                index.root().resolve(SqliteFiles.mainOf(change.getAfter().getPath())));
     }
 
     /** Joins a change with an earlier one that the program's folder still lacks. */
@@ -135,7 +167,7 @@ final class EndedProgram implements FolderAuthority {
                 .map(one -> one.getAfter().getPath())
                 .filter(reportedConflicts::add)
                 .toList();
-        Function<String, String> message = path -> "Work on two nodes has changed " + path
+        Function<String, String> message = path -> "Work on two nodes has changed " + SqliteFiles.mainOf(path)
                 + " after the end of its program. `mobula fetch` gets both versions. Give each task a file of its own";
         return paths.stream().findFirst().map(message).map(PrintableText::of);
     }

@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,23 @@ final class Entries {
         return one.getKind() == other.getKind()
                 && one.getSha256().equals(other.getSha256())
                 && one.getLinkTarget().equals(other.getLinkTarget());
+    }
+
+    static boolean keepsContent(Change change) {
+        return haveSameContent(change.getBefore(), change.getAfter());
+    }
+
+    static boolean changesPermissions(Change change) {
+        return change.getBefore().getKind() == change.getAfter().getKind()
+                && change.getBefore().getPermissions() != change.getAfter().getPermissions();
+    }
+
+    /** Whether it is a folder that its owner cannot fill. */
+    static boolean isLockedFolder(FileEntry entry) {
+        int permissions = entry.getPermissions();
+        return entry.getKind() == FileKind.FOLDER
+                && permissions != 0
+                && (permissions & FileStatus.OF_OWNER) != FileStatus.OF_OWNER;
     }
 
     /** The folder itself has the empty path. */
@@ -97,5 +116,18 @@ final class Entries {
             if (!travels(entry)) (hasAncestorIn(noFolders, entry.getPath()) ? first : ordered).add(entry);
         ordered.addAll(0, first);
         return ordered;
+    }
+
+    /** Divides changes that are {@link #inOrder} into commits. A database stays together, and folders are locked last. */
+    static <T> List<List<T>> inCommits(List<T> ordered, int maxSize, Function<T, FileEntry> entryOf) {
+        var all = new ArrayList<>(ordered);
+        all.removeIf(one -> isLockedFolder(entryOf.apply(one)));
+        for (T one : ordered.reversed()) if (isLockedFolder(entryOf.apply(one))) all.add(one);
+        var commits = new ArrayList<List<T>>();
+        for (List<T> group : SqliteFiles.groups(all, entryOf)) {
+            if (commits.isEmpty() || commits.getLast().size() + group.size() > maxSize) commits.add(new ArrayList<>());
+            commits.getLast().addAll(group);
+        }
+        return commits;
     }
 }

@@ -347,7 +347,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     @Override
     public void copyOther(String name, Path target) throws IOException {
         var index = new FolderIndex(Files.createDirectories(target));
-        var into = new FolderPull.Target(index, target, cache.index(user + "\0" + name), cache);
+        var into = new FolderPull.Target(index, FolderWatch.blind(), target, cache.index(user + "\0" + name), cache);
         served.add(index);
         FileQuestion subject = FileQuestion.newBuilder().setOtherFolder(name).build();
         if (link.hasEnded()) Keeper.useAny(keepersOf(name), subject, keeper -> pull(keeper.link(), subject, into));

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 /** The result of {@code stat}. */
 record FileStatus(int mode, long sizeBytes, long inode, long modifiedNanos, long changedNanos) {
     static final int PERMISSIONS = 0777;
+    static final int OF_OWNER = 0700;
+    static final int SPECIAL_BITS = 07000;
 
     private static final int TYPE = 0170000;
     private static final int REGULAR = 0100000;
@@ -58,14 +61,21 @@ record FileStatus(int mode, long sizeBytes, long inode, long modifiedNanos, long
 
     /** Whether the next change will get another time. */
     boolean isSettled() {
-        return TimeUnit.NANOSECONDS.toMillis(changedNanos) < System.currentTimeMillis() - CLOCK_STEP.toMillis();
+        return isOlderThan(CLOCK_STEP);
+    }
+
+    boolean isOlderThan(Duration age) {
+        return TimeUnit.NANOSECONDS.toMillis(changedNanos) < System.currentTimeMillis() - age.toMillis();
+    }
+
+    boolean looksLike(FileEntry file) {
+        return file.getSizeBytes() == sizeBytes && file.getModifiedNanos() == modifiedNanos;
     }
 
     boolean isAsIn(IndexedFile known) {
         return known.hasChangedNanos()
                 && known.getChangedNanos() == changedNanos
                 && known.getInode() == inode
-                && known.getEntry().getSizeBytes() == sizeBytes
-                && known.getEntry().getModifiedNanos() == modifiedNanos;
+                && looksLike(known.getEntry());
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.mobula.api.spi.PrintableText;
 import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** An executor's copy of the program's folder. */
@@ -41,6 +42,7 @@ final class FolderCopy implements LocalFolder {
 
     private final ProgramLink link;
     private final FileVersions versions;
+    private final String node;
     private final FolderPull.Target target;
     private final FolderWatch watch = FolderWatch.open();
     private final RunningProgram program;
@@ -54,8 +56,10 @@ final class FolderCopy implements LocalFolder {
     /** The paths that may have changed since the survey. The index lacks those that do not travel. */
     private final Set<String> touched = new HashSet<>();
 
-    /** The paths that a process was seen to have open for appending. */
-    private final Set<String> logs = new HashSet<>();
+    private final KnownLogs logs;
+
+    /** The databases whose changes were refused. Their connections would mistake the program's version for their own. */
+    private final Set<String> refusedDatabases = new HashSet<>();
 
     private final AtomicReference<@Nullable String> conflict = new AtomicReference<>();
 
@@ -65,6 +69,9 @@ final class FolderCopy implements LocalFolder {
     /** The news of the watch up to which all closed files have been returned. */
     private volatile long publishedNews;
 
+    /** Whether the copy lacks a change of that version, because work uses the file. */
+    private volatile boolean isBlocked;
+
     private volatile boolean hasOpenFiles;
     private volatile boolean isFilled;
 
@@ -72,20 +79,22 @@ final class FolderCopy implements LocalFolder {
     FolderCopy(Job job, FileCache cache, String key, FileCache.Slot slot) throws IOException {
         link = job.link;
         versions = job.versions;
+        node = job.node;
         this.slot = slot;
         try {
             Path drafts = slot.folder().resolve("drafts");
             FileTrees.delete(drafts);
             if (!Files.exists(slot.folder())) cache.makeRoom(0);
             index = FolderIndex.read(slot.index(), Files.createDirectories(FileCache.filesOf(slot.folder())));
-            target = new FolderPull.Target(index, drafts, cache.index(key), cache);
+            target = new FolderPull.Target(index, watch, drafts, cache.index(key), cache);
+            logs = new KnownLogs(index.root());
         } catch (IOException | RuntimeException failure) {
             watch.close();
             slot.close();
             throw failure;
         }
         successor = new EndedProgram(job.saved, index, job.node);
-        program = new RunningProgram(link, index, successor);
+        program = new RunningProgram(link, index, successor, logs::isKeptOpen);
         authority = program;
         changes = new FolderPull(program, target);
         worker.repeat(this::saveOpenFiles);
@@ -145,41 +154,72 @@ final class FolderCopy implements LocalFolder {
         run(() -> {
             if (!lacks(wanted)) return;
             returnChanges(this::isDue);
-            var open = new OpenFiles(index.root());
-            reached(changes.pull(entry -> admits(entry, open)));
+            var check = new Check();
+            reached(changes.pull(check));
+            isBlocked = check.hasBlocked;
         });
     }
 
     @Override
     public boolean lacks(long wanted) {
-        return (wanted > version || (program.hasOtherWriters() && !link.hasEnded())) && !worker.isClosed();
+        return (wanted > version || isBlocked || (program.hasOtherWriters() && !link.hasEnded())) && !worker.isClosed();
     }
 
-    /** A file that is being written must stay the same file, or the later writes would be lost. */
-    private boolean admits(FileEntry entry, OpenFiles open) throws IOException {
-        IndexedFile known = index.get(entry.getPath());
-        if (!isUnchanged(entry.getPath())) return false;
-        if (known.getEntry().getKind() != FileKind.FILE) return true;
-        if (entry.getKind() != FileKind.FILE) return !open.isWritten(entry.getPath());
-        if (entry.getIdentity() != known.getEntry().getIdentity()
-                && logs.contains(entry.getPath())
-                && open.isAppended(entry.getPath()))
-            index.put(known.toBuilder()
-                    .setEntry(known.getEntry().toBuilder().setIdentity(entry.getIdentity()))
-                    .build());
-        return true;
+    /** Protects the work in this copy during one pull. */
+    private final class Check implements FolderPull.LocalCheck {
+        private final OpenFiles open = new OpenFiles(index.root());
+        private boolean hasBlocked;
+
+        /** A file that is being written must stay the same file, or the later writes would be lost. */
+        @Override
+        public boolean admits(FileEntry entry) throws IOException {
+            String path = entry.getPath();
+            IndexedFile known = index.get(path);
+            if (!isUnchanged(path)) return false;
+            boolean isLog = logs.isKeptOpen(path) && open.isAppended(path);
+            if (!isLog && !Entries.haveSameContent(entry, known.getEntry()) && !isFree(entry)) return false;
+            if (known.getEntry().getKind() != FileKind.FILE) return true;
+            if (entry.getKind() != FileKind.FILE) return !open.isWritten(path);
+            if (isLog)
+                index.put(known.toBuilder()
+                        .setEntry(known.getEntry().toBuilder().setIdentity(entry.getIdentity()))
+                        .build());
+            return true;
+        }
+
+        /** While work uses an outdated database, it reads wrong rows. So each result of this copy fails (FILE-11). */
+        private boolean isFree(FileEntry entry) throws IOException {
+            String main = SqliteFiles.mainOf(entry.getPath());
+            if (refusedDatabases.contains(main) && !open.isOpen(main)) refusedDatabases.remove(main);
+            if (refusedDatabases.contains(main) || Obstacles.isInUse(index.entry(entry.getPath()), entry, open)) {
+                hasBlocked = true;
+                String message = "Another machine has changed " + main + ", but work on " + node
+                        + " has locked it, or has it open as a database. Close it after each use. ";
+                conflict.compareAndSet(null, PrintableText.of(message + Obstacles.ONE_WRITER));
+                return false;
+            }
+            if (index.kind(main) != FileKind.FILE) return true;
+            for (String part : SqliteFiles.partsOf(main)) if (!isUnchanged(part) && isDatabase(main)) return false;
+            return true;
+        }
+
+        @Override
+        public boolean isLog(FileEntry present) throws IOException {
+            return logs.isLog(present);
+        }
+    }
+
+    private boolean isDatabase(String main) {
+        return SqliteFiles.isDatabase(index.root().resolve(main));
     }
 
     private boolean isUnchanged(String path) throws IOException {
         IndexedFile known = index.get(path);
         Path place = index.root().resolve(path);
-        Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
+        Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS).filter(_ -> !SqliteFiles.isTemporary(place));
         FileKind kind = status.map(FileStatus::kind).orElse(FileKind.ABSENT);
-        if (kind != known.getEntry().getKind()) return false;
-        return kind != FileKind.FILE
-                || status.get().isAsIn(known)
-                || (status.get().sizeBytes() == known.getEntry().getSizeBytes()
-                        && status.get().modifiedNanos() == known.getEntry().getModifiedNanos());
+        return kind == known.getEntry().getKind()
+                && (kind != FileKind.FILE || status.get().looksLike(known.getEntry()));
     }
 
     @Override
@@ -190,12 +230,14 @@ final class FolderCopy implements LocalFolder {
 
     /** An open file may be half written while a body runs. Saving a service's log for each request would take too long. */
     private boolean isDue(String path) {
-        return !watch.isOpen(path) || (runningBodies.get() == 0 && authority == program);
+        return (runningBodies.get() == 0 && authority == program)
+                || SqliteFiles.partsOf(path).stream().noneMatch(watch::isOpen);
     }
 
     private void saveOpenFiles() throws IOException {
         if (isFilled && link.hasEnded())
-            withAuthority(() -> returnChanges(path -> isDue(path) || logs.contains(path) || runningBodies.get() == 0));
+            withAuthority(
+                    () -> returnChanges(path -> isDue(path) || logs.isKeptOpen(path) || runningBodies.get() == 0));
     }
 
     @Override
@@ -208,7 +250,7 @@ final class FolderCopy implements LocalFolder {
         if (!Files.exists(slot.index()))
             throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
         long news = watch.news();
-        noteLogs();
+        logs.inspect(watch.takeOpened());
         Set<String> suspects = watch.take(takes);
         if (touched.size() < FolderScan.MAX_FILES) touched.addAll(suspects);
         else touched.add("");
@@ -228,20 +270,26 @@ final class FolderCopy implements LocalFolder {
         publishedNews = news;
     }
 
-    private void noteLogs() {
-        var open = new OpenFiles(index.root());
-        for (String path : watch.takeOpened()) if (!logs.contains(path) && open.isAppended(path)) logs.add(path);
-    }
-
     private Map<String, IndexedFile> changesAt(Set<String> suspects) throws IOException {
         var changed = new HashMap<String, IndexedFile>();
         var scan = new FolderScan(
                 index, Selection.byRules(index.root(), Selection.Choice.SEND), FolderScan.Links.SKIP_OUTWARD, watch);
+        Set<String> movedAway = suspects.stream().filter(watch::wasMovedAway).collect(Collectors.toSet());
         for (IndexedFile file : scan.differences(suspects, index)) {
             String path = file.getEntry().getPath();
             if (file.getEntry().equals(index.entry(path))) index.put(file);
             else changed.put(path, file);
         }
+        new MovedFiles(index, scan, changed)
+                .undo(movedAway)
+                .ifPresent(message -> conflict.compareAndSet(null, message));
+        // A new folder had no watch when its files were opened.
+        logs.inspect(changed.keySet().stream()
+                .filter(path -> !suspects.contains(path))
+                .toList());
+        for (String path : List.copyOf(changed.keySet()))
+            if (isDatabase(SqliteFiles.mainOf(path)))
+                SqliteFiles.partsOf(path).forEach(part -> changed.putIfAbsent(part, index.get(part)));
         return changed;
     }
 
@@ -250,8 +298,7 @@ final class FolderCopy implements LocalFolder {
         var unread = new HashSet<String>();
         List<FileEntry> ordered = Entries.inOrder(
                 changed.values().stream().map(IndexedFile::getEntry).toList());
-        for (List<FileEntry> batch :
-                ordered.stream().gather(Gatherers.windowFixed(Drafts.MAX_FILES)).toList()) {
+        for (List<FileEntry> batch : Entries.inCommits(ordered, Drafts.MAX_FILES, entry -> entry)) {
             var commit = new ArrayList<Change>();
             var undo = new HashMap<String, IndexedFile>();
             for (FileEntry after : batch) {
@@ -259,15 +306,15 @@ final class FolderCopy implements LocalFolder {
                 commit.add(Change.newBuilder()
                         .setBefore(index.entry(path))
                         .setAfter(after)
-                        .setIsAppended(logs.contains(path))
+                        .setIsAppended(logs.hasAppended(index.entry(path), after))
                         .build());
-                if (after.getKind() != FileKind.FILE) logs.remove(path);
                 undo.put(path, index.get(path));
                 index.put(changed.get(path)); // the program fetches the bytes through the index
             }
             try {
                 FolderAuthority.Outcome outcome = authority.commit(commit);
                 outcome.conflict().ifPresent(message -> conflict.compareAndSet(null, message));
+                outcome.refused().stream().filter(this::isDatabase).forEach(refusedDatabases::add);
                 unread.addAll(outcome.unread());
                 undo.keySet().retainAll(unread);
                 versions.heard(link.program(), outcome.version());

@@ -113,10 +113,9 @@ final class FolderInPlace implements LocalFolder {
     /** As in a copy, only the first conflict of a path fails a task. */
     private CommitResult apply(ReturnedFiles.Sender sender, List<Change> changes) throws IOException {
         CommitResult result = home.returned().apply(sender, changes);
-        for (int i = 0; i < result.getRefusedCount(); i++) {
-            LOG.warn("{}", result.getConflicts(i));
-            if (reportedConflicts.add(result.getRefused(i))) conflict.compareAndSet(null, result.getConflicts(i));
-        }
+        result.getConflictsList().forEach(message -> LOG.warn("{}", message));
+        if (reportedConflicts.addAll(result.getRefusedList()))
+            conflict.compareAndSet(null, result.getConflictsList().getLast());
         return result;
     }
 

@@ -37,10 +37,15 @@ final class FolderPull {
     /** Tells whether the copy can take the program's entry without losing anything of its own. */
     interface LocalCheck {
         boolean admits(FileEntry entry) throws IOException;
+
+        /** Whether work may append to the file at any moment. */
+        default boolean isLog(FileEntry present) throws IOException {
+            return false;
+        }
     }
 
     /** @param earlier the saved index of an older copy on this machine, which may have some of the files */
-    record Target(FolderIndex index, Path drafts, Path earlier, FileCache cache) {}
+    record Target(FolderIndex index, FolderWatch watch, Path drafts, Path earlier, FileCache cache) {}
 
     private final FolderSource source;
     private final Target target;
@@ -57,7 +62,7 @@ final class FolderPull {
         this.source = source;
         this.target = target;
         index = target.index;
-        writer = new FolderWriter(index);
+        writer = new FolderWriter(index, target.watch, FolderWriter.Side.COPY);
     }
 
     /** Returns the version that the copy then has. A path with a change of its own waits until that is returned. */
@@ -136,7 +141,12 @@ final class FolderPull {
             missed = Optional.of(path + " did not arrive in " + MAX_ROUNDS + " tries: " + drafts.lastMiss()
                     + ". If the work does not need it, name it in " + IgnoreRules.OWN_FILE);
         else if (!writer.isBehindLink(path) && check.admits(entry)) {
-            index.put(writer.write(entry, drafts.of(entry)));
+            FileEntry present = index.entry(path);
+            Optional<Path> draft = drafts.of(entry);
+            boolean grows = (present.getKind() == FileKind.FILE || present.getKind() == FileKind.ABSENT)
+                    && entry.getSizeBytes() >= present.getSizeBytes();
+            boolean isLog = draft.isPresent() && grows && check.isLog(present) && writer.canWriteLog(path);
+            index.put(isLog ? writer.writeLog(entry, draft.get()) : writer.write(entry, draft));
             pending.remove(path);
             if (entry.getKind() == FileKind.FILE) source.received(entry);
         }

@@ -51,6 +51,7 @@ final class FolderScan {
     private final Map<String, Selection> selections = new HashMap<>();
     private final Map<String, IndexedFile> found = new HashMap<>();
     private final Map<String, FileStatus> files = new HashMap<>();
+    private final Set<String> replaced = new HashSet<>();
     private final Set<Path> openFolders = new HashSet<>();
     private FolderIndex hashes;
 
@@ -121,9 +122,11 @@ final class FolderScan {
         Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
         boolean leadsOut = status.isPresent() && status.get().kind() == FileKind.LINK && !staysLink(path);
         if (leadsOut) status = links == Links.SKIP_OUTWARD ? Optional.empty() : FileStatus.of(place);
+        if (SqliteFiles.isTemporary(place)) status = Optional.empty();
         FileKind kind = kindThatTravels(
                 path, place, status.isEmpty() ? FileKind.ABSENT : status.get().kind());
         if (kind == FileKind.FILE) addFile(path, status.orElseThrow());
+        else if (kind == FileKind.FOLDER) add(folderAt(path, status.orElseThrow()));
         else add(kind == FileKind.LINK ? linkAt(path) : Entries.of(path, kind));
         if (found.size() > MAX_FILES) throw tooMany();
         if (kind == FileKind.FOLDER) visitFolder(path);
@@ -134,7 +137,27 @@ final class FolderScan {
     private void addFile(String path, FileStatus status) {
         IndexedFile known = hashes.get(path);
         found.put(path, known);
-        if (!status.isAsIn(known)) files.put(path, status);
+        FolderWatch.Events events = watch.takeEvents(path);
+        if (events.isReplaced()) replaced.add(path);
+        if (!status.isAsIn(known) || events.isReplaced() || events.isClosedAfterWriting()) files.put(path, status);
+    }
+
+    /** A copy's folder that Mobula keeps writable has not changed by that. */
+    private FileEntry folderAt(String path, FileStatus status) {
+        FileEntry known = hashes.entry(path);
+        FolderWatch.Events events = watch.takeEvents(path);
+        boolean isSame = known.getKind() == FileKind.FOLDER && !events.isReplaced();
+        int permissions = status.mode() & FileStatus.PERMISSIONS;
+        boolean isUnlocked = links == Links.SKIP_OUTWARD
+                && (known.getPermissions() == 0 || permissions == (known.getPermissions() | FileStatus.OF_OWNER));
+        if (isSame && isUnlocked && !events.hasNewAttributes()) return known;
+        return Entries.of(path, FileKind.FOLDER).toBuilder()
+                .setPermissions(permissions)
+                .setIdentity(
+                        isSame
+                                ? known.getIdentity()
+                                : ThreadLocalRandom.current().nextLong())
+                .build();
     }
 
     /** A path that has travelled goes on doing so, or a new rule would look like its deletion. */
@@ -202,7 +225,9 @@ final class FolderScan {
     }
 
     private IndexedFile hashed(String path, FileStatus status, IndexedFile known) {
-        boolean isSameFile = known.getEntry().getKind() == FileKind.FILE && known.getInode() == status.inode();
+        boolean isSameFile = known.getEntry().getKind() == FileKind.FILE
+                && known.getInode() == status.inode()
+                && !replaced.contains(path);
         IndexedFile.Builder file = IndexedFile.newBuilder().setInode(status.inode());
         if (status.isSettled()) file.setChangedNanos(status.changedNanos());
         try {

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.system.LazyLogger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ final class FolderWatch implements AutoCloseable {
     private volatile Optional<Inotify> kernel;
     private volatile boolean isDraining;
     private final Map<Integer, Set<String>> watched = new HashMap<>();
+    private final Map<String, Integer> watchOfPath = new HashMap<>();
     private final Set<String> suspects = new HashSet<>();
 
     /** The suspects that were written, and not closed since. */
@@ -32,7 +34,27 @@ final class FolderWatch implements AutoCloseable {
     /** The files that were created or first written since {@link #takeOpened}, and not closed. */
     private final Set<String> opened = new HashSet<>();
 
+    /** The kinds of events of each suspect, until a scan takes them. */
+    private final Map<String, Integer> events = new HashMap<>();
+
     private volatile long news;
+
+    /** The things that have happened to a path, and that its status may not show. */
+    record Events(int kinds) {
+        /** The new file may have the old one's inode, because a file system gives the numbers out again. */
+        boolean isReplaced() {
+            return (kinds & (Inotify.MOVED | Inotify.DELETED)) != 0;
+        }
+
+        /** A write through a memory map need not change the file's times. */
+        boolean isClosedAfterWriting() {
+            return (kinds & Inotify.CLOSED) != 0;
+        }
+
+        boolean hasNewAttributes() {
+            return (kinds & Inotify.ATTRIBUTES) != 0;
+        }
+    }
 
     private FolderWatch(Optional<Inotify> kernel) {
         this.kernel = kernel;
@@ -50,12 +72,19 @@ final class FolderWatch implements AutoCloseable {
     synchronized void add(String path, Path place) {
         if (kernel.isEmpty()) return;
         OptionalInt watch = kernel.get().watch(place);
-        if (watch.isPresent())
-            watched.computeIfAbsent(watch.getAsInt(), _ -> new HashSet<>(1)).add(path);
+        if (watch.isPresent()) follow(path, watch.getAsInt());
         else if (Files.isReadable(place)) {
             LOG.warn("Calls will be slow, because {} cannot be watched. Raise fs.inotify.max_user_watches", place);
             close();
         }
+    }
+
+    /** The watch of a renamed folder no longer speaks for the folder that has taken its path. */
+    private void follow(String path, int watch) {
+        Integer earlier = watchOfPath.put(path, watch);
+        if (earlier != null && watched.containsKey(earlier))
+            watched.get(earlier).remove(path);
+        watched.computeIfAbsent(watch, _ -> new HashSet<>(1)).add(path);
     }
 
     /** A number that has grown if anything may have changed. */
@@ -66,6 +95,7 @@ final class FolderWatch implements AutoCloseable {
         return drain();
     }
 
+    @CanIgnoreReturnValue
     private synchronized long drain() {
         isDraining = true;
         try {
@@ -78,11 +108,14 @@ final class FolderWatch implements AutoCloseable {
 
     private void note(Inotify.Event event) {
         if (event.is(Inotify.OVERFLOW)) suspect("");
-        if (event.is(Inotify.WATCH_ENDED)) watched.remove(event.watch());
-        if (event.is(Inotify.OF_FOLDER) && event.is(Inotify.ATTRIBUTES)) return;
+        if (event.is(Inotify.WATCH_ENDED)) {
+            watched.getOrDefault(event.watch(), Set.of()).forEach(watchOfPath::remove);
+            watched.remove(event.watch());
+        }
         for (String folder : watched.getOrDefault(event.watch(), Set.of())) {
             String path = Entries.child(folder, event.name());
             suspect(path);
+            if (events.size() < FolderScan.MAX_FILES) events.merge(path, event.mask(), (one, other) -> one | other);
             if (!event.is(Inotify.OF_FOLDER | Inotify.ATTRIBUTES)) noteUse(path, event);
         }
     }
@@ -95,6 +128,21 @@ final class FolderWatch implements AutoCloseable {
             open.remove(path);
             opened.remove(path);
         }
+    }
+
+    synchronized Events takeEvents(String path) {
+        Integer kinds = events.isEmpty() ? null : events.remove(path);
+        return new Events(kinds == null ? 0 : kinds);
+    }
+
+    /** Call it after Mobula itself has changed the path. */
+    synchronized void forgetEvents(String path) {
+        if (kernel.isPresent()) drain();
+        events.remove(path);
+    }
+
+    synchronized boolean wasMovedAway(String path) {
+        return (events.getOrDefault(path, 0) & Inotify.MOVED_AWAY) != 0;
     }
 
     synchronized Set<String> takeOpened() {
@@ -118,6 +166,7 @@ final class FolderWatch implements AutoCloseable {
 
     /** Removes and returns the suspects that pass the test. */
     synchronized Set<String> take(Predicate<String> test) {
+        if (!suspects.contains("")) events.keySet().retainAll(suspects);
         Set<String> taken = suspects.stream().filter(test).collect(Collectors.toSet());
         suspects.removeAll(taken);
         open.removeAll(taken);

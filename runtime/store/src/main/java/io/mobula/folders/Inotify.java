@@ -29,10 +29,11 @@ final class Inotify implements AutoCloseable {
     static final int WATCH_ENDED = 0x8000;
     static final int OF_FOLDER = 0x4000_0000;
 
-    private static final int CLOSED = 0x8;
-    private static final int MOVED = 0xC0;
+    static final int CLOSED = 0x8;
+    static final int MOVED_AWAY = 0x40;
+    static final int MOVED = 0xC0;
+    static final int DELETED = 0x200;
 
-    private static final int DELETED = 0x200;
     private static final int NON_BLOCKING_AND_NOT_INHERITED = 0x800 | 0x8_0000;
     private static final short READABLE = 1;
     private static final int HEAD_BYTES = 16;

@@ -98,7 +98,7 @@ final class LateDelivery {
                 throw new IOException(afterOf(due.getFirst()).getPath()
                         + " did not arrive. Start the nodes that have saved it, and run `mobula fetch`");
             var unread = new ArrayList<Saved>();
-            for (List<Saved> batch : inBatches(inOrder(due))) {
+            for (List<Saved> batch : Entries.inCommits(inOrder(due), SavedChanges.MAX_BATCH, LateDelivery::afterOf)) {
                 CommitResult result = folder.apply(
                         new ReturnedFiles.Sender(
                                 Optional.empty(), batch.getFirst().header().getNode(), group.source::fetch),

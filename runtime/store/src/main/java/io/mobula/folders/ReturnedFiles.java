@@ -4,9 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
-import io.mobula.code.Sha256;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.CommitResult;
@@ -15,16 +13,22 @@ import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Applies the changes of executors to the program's folder, and destroys nothing that they have not seen (FILE-4). Thread safety: any thread. */
 final class ReturnedFiles {
     /** An entry of {@code joblib.Memory}. The hash stands for the call, so the version of any node serves. */
     private static final Pattern CACHED_CALL = Pattern.compile(".*/\\p{XDigit}{32}/(output\\.pkl|metadata\\.json)");
+
+    /** A program may write its first files this long before an executor asks for any. */
+    private static final Duration LEAD_TIME = Duration.ofMinutes(10);
 
     /**
      * @param process empty for changes from the journal
@@ -34,17 +38,17 @@ final class ReturnedFiles {
 
     private final ServedFolder folder;
     private final FolderWriter writer;
-    private final Path keptFiles;
+    private final KeptVersions kept;
     private final String remedy;
+
+    /** A file that was written after this time counts as the program's own, and is not kept when work deletes it. */
+    private final long startNanos = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - LEAD_TIME.toNanos();
 
     /** Guarded by this. */
     private boolean isClosed;
 
-    // Guarded by the folder.
+    /** Guarded by the folder. */
     private long commits;
-
-    /** The paths that an executor has made. They are not kept when one deletes them. */
-    private final Set<String> madeByWork = new HashSet<>();
 
     /**
      * @param keptFiles the folder for deleted files and for the losers of conflicts
@@ -52,19 +56,19 @@ final class ReturnedFiles {
      */
     ReturnedFiles(ServedFolder folder, Path keptFiles, String remedy) {
         this.folder = folder;
-        this.writer = new FolderWriter(folder.index);
-        this.keptFiles = keptFiles;
+        this.writer = new FolderWriter(folder.index, folder.watch, FolderWriter.Side.HOME);
+        this.kept = new KeptVersions(keptFiles);
         this.remedy = remedy;
     }
 
     CommitResult apply(Sender sender, List<Change> changes) throws IOException {
         for (Change change : changes) Entries.check(change.getAfter());
         List<FileEntry> files = changes.stream()
+                .filter(change -> !SqliteFiles.isUnchanged(change) || !isAsSeen(change))
                 .map(Change::getAfter)
                 .filter(entry -> entry.getKind() == FileKind.FILE)
                 .toList();
-        CommitResult.Builder result = CommitResult.newBuilder();
-        try (var drafts = new Drafts(keptFiles.resolveSibling(""), _ -> {})) {
+        try (var drafts = new Drafts(kept.drafts(), _ -> {})) {
             drafts.fetch(
                     files,
                     file -> folder.index.find(file.getSha256()).isPresent()
@@ -73,141 +77,227 @@ final class ReturnedFiles {
             synchronized (folder) {
                 commits++;
                 var _ = folder.watch.news();
-                files.forEach(file -> folder.watch.suspect(file.getPath())); // the kernel misses writes over NFS
+                for (Change change : changes) // the kernel misses writes over NFS
+                if (change.getAfter().getKind() == FileKind.FILE)
+                        folder.watch.suspect(change.getAfter().getPath());
                 folder.refresh();
-                applyAll(sender, changes, drafts, result);
+                return new Commit(sender, drafts).apply(changes);
             }
         }
-        return result.build();
     }
 
-    private void applyAll(Sender sender, List<Change> changes, Drafts drafts, CommitResult.Builder result)
-            throws IOException {
-        FolderScan rules = folder.scan();
-        var open = new OpenFiles(folder.index.root());
-        // Its later writes would be lost. The other open files may belong to it, as a database does to its log.
-        boolean removesOpenFile = changes.stream()
-                .map(Change::getAfter)
-                .anyMatch(after -> after.getKind() == FileKind.ABSENT && open.isWritten(after.getPath()));
-        for (Change change : changes) {
-            FileEntry after = change.getAfter();
-            Optional<Path> draft = drafts.of(after);
-            if (after.getKind() == FileKind.FILE && draft.isEmpty()) result.addUnread(after.getPath());
-            else if (mayReturn(after, rules)) {
-                folder.announce(after.getPath()); // the sender must learn what has become of its change
-                Optional<String> obstacle = removesOpenFile && open.isWritten(after.getPath())
-                        ? Optional.of("the program has it open for writing. Close it before the call")
-                        : tryOne(sender, change, draft);
-                if (obstacle.isPresent())
-                    result.addRefused(after.getPath())
-                            .addConflicts(conflict(sender, after.getPath(), draft, obstacle.get()));
-                folder.watch.suspect(after.getPath());
-            } else result.addSkipped(after.getPath());
-        }
+    /** Whether the folder has the content from which the change has started. */
+    private boolean isAsSeen(Change change) {
+        return Entries.haveSameContent(folder.index.entry(change.getAfter().getPath()), change.getBefore());
     }
 
-    /** Work cannot widen what the user has agreed to send. */
-    private boolean mayReturn(FileEntry after, FolderScan rules) throws IOException {
-        Path path = Path.of(after.getPath());
-        if (path.endsWith(Consent.FILE) || path.endsWith(IgnoreRules.OWN_FILE) || Entries.isWithheld(after))
-            return false;
-        return Entries.travels(folder.index.entry(after.getPath()))
-                || rules.choose(after.getPath(), after.getKind()) != Selection.Choice.SKIP;
-    }
-
-    /** Returns why the change is not applied. */
-    private synchronized Optional<String> tryOne(Sender sender, Change change, Optional<Path> draft) {
-        if (isClosed) return Optional.of("the program has ended");
-        try {
-            return applyOne(sender, change, draft);
-        } catch (IOException failure) {
-            return Optional.of("the program cannot write it: " + FileFailures.describe(failure));
-        }
-    }
-
-    private Optional<String> applyOne(Sender sender, Change change, Optional<Path> draft) throws IOException {
-        FileEntry after = change.getAfter();
-        String path = after.getPath();
-        FileEntry present = folder.index.entry(path);
-        Path place = folder.index.root().resolve(path);
-        if (writer.isBehindLink(path) || (present.getKind() != FileKind.LINK && Files.isSymbolicLink(place)))
-            return Optional.of("it lies behind a link that leaves the folder. Write to a real folder");
-        if (change.getIsAppended()
-                && Files.isRegularFile(place, NOFOLLOW_LINKS)
-                && continues(draft, change.getBefore()))
-            FolderWriter.append(place, draft.orElseThrow(), change.getBefore().getSizeBytes());
-        else if (!Entries.travels(present) && Files.exists(place, NOFOLLOW_LINKS)) return adopt(after, draft);
-        else if (Entries.haveSameContent(present, change.getBefore())) write(sender, after, draft);
-        else if (!addsNothing(change, present, draft) && !isCachedCall(place))
-            return Optional.of(
-                    "so has another node, or something on the program's machine. Give each task a file of its own, or name a cache or scratch file in "
-                            + IgnoreRules.OWN_FILE);
-        return Optional.empty();
-    }
-
-    /** For a path that has stayed behind. The work could not see it, so it may only have made the same again. */
-    private Optional<String> adopt(FileEntry after, Optional<Path> draft) throws IOException {
-        if (!isAlready(folder.index.root().resolve(after.getPath()), after, draft))
-            return Optional.of(
-                    "the program has another version, which was not sent. Delete that one, or send it. " + remedy);
-        folder.record(FolderIndex.plain(after));
-        return Optional.empty();
-    }
-
-    private static boolean isCachedCall(Path file) {
-        return CACHED_CALL.matcher(file.toString()).matches() && Files.exists(file.resolveSibling("../func_code.py"));
-    }
-
-    /** Two machines that have continued a file with equal bytes may each have appended them. */
-    private static boolean addsNothing(Change change, FileEntry present, Optional<Path> draft) throws IOException {
-        FileEntry before = change.getBefore();
-        return Entries.haveSameContent(change.getAfter(), before)
-                || (Entries.haveSameContent(change.getAfter(), present)
-                        && !(before.getSizeBytes() > 0 && continues(draft, before)));
-    }
-
-    private static boolean isAlready(Path place, FileEntry after, Optional<Path> draft) throws IOException {
-        return Files.isDirectory(place)
-                ? after.getKind() == FileKind.FOLDER
-                : draft.isPresent() && Files.isRegularFile(place) && Files.mismatch(place, draft.get()) < 0;
-    }
-
-    private void write(Sender sender, FileEntry after, Optional<Path> draft) throws IOException {
-        String path = after.getPath();
-        FileEntry present = folder.index.entry(path);
-        if (present.getKind() == FileKind.ABSENT) madeByWork.add(path);
-        if (present.getKind() == FileKind.FILE && after.getKind() != FileKind.FILE && !madeByWork.remove(path))
-            keep(
-                    folder.index.root().resolve(path),
-                    keptFiles.resolve("deleted-" + commits).resolve(path));
-        folder.record(writer.write(after, draft));
-        if (draft.isPresent()) sender.process.ifPresent(holder -> folder.holders.add(after.getSha256(), holder));
-    }
-
-    private static boolean continues(Optional<Path> draft, FileEntry before) throws IOException {
-        long length = before.getSizeBytes();
-        return draft.isPresent()
-                && Files.size(draft.get()) >= length
-                && (length == 0
-                        || Sha256.of(new Blob.InFile(draft.get(), length)).equals(before.getSha256()));
-    }
-
-    /** Keeps the node's version, and returns the message. */
-    private String conflict(Sender sender, String path, Optional<Path> draft, String why) throws IOException {
-        String message = "Work on " + sender.node + " has changed " + path + ", but " + why;
-        if (draft.isEmpty()) return PrintableText.of(message);
-        Path kept = keptFiles.resolve("conflict-" + commits).resolve(path);
-        keep(draft.get(), kept);
-        return PrintableText.of(message + ". The node's version is kept as " + kept);
-    }
-
-    /** Waits for the file that is being written, so that the program's end leaves no half of it. */
+    /** Waits for the files that are being written, so that the program's end does not part a database from its log. */
     synchronized void close() {
         isClosed = true;
     }
 
-    private static void keep(Path file, Path kept) throws IOException {
-        Files.createDirectories(kept.resolveSibling(""));
-        Files.move(file, kept);
+    /** The changes of one commit, with their bytes. */
+    private final class Commit {
+        private final Sender sender;
+        private final Drafts drafts;
+        private final FolderScan rules = folder.scan();
+        private final Obstacles obstacles = new Obstacles(folder.index, remedy);
+        private final CommitResult.Builder result = CommitResult.newBuilder();
+
+        /** For each hash of the commit, a path that gets those bytes. */
+        private final Map<String, String> written = new HashMap<>();
+
+        Commit(Sender sender, Drafts drafts) throws IOException {
+            this.sender = sender;
+            this.drafts = drafts;
+        }
+
+        CommitResult apply(List<Change> changes) throws IOException {
+            obstacles.noteDeletions(changes);
+            for (List<Change> group : SqliteFiles.groups(changes, Change::getAfter)) {
+                var due = new ArrayList<Change>();
+                for (Change change : group) {
+                    FileEntry after = change.getAfter();
+                    if (after.getSizeBytes() > 0) written.put(after.getSha256(), after.getPath());
+                    if (mayReturn(after)) due.add(change);
+                    else result.addSkipped(after.getPath());
+                }
+                if (due.stream().anyMatch(this::mustWait))
+                    due.forEach(change -> result.addUnread(change.getAfter().getPath()));
+                else applyTogether(due, group.size() > 1);
+            }
+            return result.build();
+        }
+
+        /** A deletion waits for the files before it, because one of them may be the new place of its bytes. */
+        private boolean mustWait(Change change) {
+            FileEntry after = change.getAfter();
+            if (SqliteFiles.isUnchanged(change)) return false;
+            return after.getKind() == FileKind.FILE
+                    ? drafts.of(after).isEmpty()
+                    : after.getKind() == FileKind.ABSENT && result.getUnreadCount() > 0;
+        }
+
+        /** Work cannot widen what the user has agreed to send. */
+        private boolean mayReturn(FileEntry after) throws IOException {
+            Path path = Path.of(after.getPath());
+            if (path.endsWith(Consent.FILE) || path.endsWith(IgnoreRules.OWN_FILE) || Entries.isWithheld(after))
+                return false;
+            return Entries.travels(folder.index.entry(after.getPath()))
+                    || rules.choose(after.getPath(), after.getKind()) != Selection.Choice.SKIP;
+        }
+
+        private void applyTogether(List<Change> group, boolean isDatabase) throws IOException {
+            if (group.isEmpty()) return;
+            List<String> paths =
+                    group.stream().map(change -> change.getAfter().getPath()).toList();
+            paths.forEach(folder::announce); // the sender must learn what has become of its change
+            Optional<String> obstacle = tryAll(group, isDatabase);
+            paths.forEach(folder.watch::suspect);
+            if (obstacle.isEmpty()) return;
+            String name = isDatabase ? SqliteFiles.mainOf(paths.getFirst()) : paths.getFirst();
+            String message = "Work on " + sender.node + " has changed " + name + ", but " + obstacle.get();
+            Optional<Path> version = Optional.empty();
+            for (Change change : group) {
+                String path = change.getAfter().getPath();
+                Optional<Path> draft = drafts.of(change.getAfter()).filter(Files::exists);
+                if (draft.isPresent()) version = Optional.of(kept.keep(draft.get(), "conflict-" + commits, path));
+            }
+            result.addAllRefused(paths)
+                    .addConflicts(PrintableText.of(message
+                            + version.map(place -> ". The node's version is kept as " + place)
+                                    .orElse("")));
+        }
+
+        /** Returns why the changes are not applied. */
+        private Optional<String> tryAll(List<Change> group, boolean isDatabase) {
+            synchronized (ReturnedFiles.this) {
+                if (isClosed) return Optional.of("the program has ended");
+                try {
+                    for (Change change : group) {
+                        Optional<String> obstacle = obstacleTo(change);
+                        if (obstacle.isPresent()) return obstacle;
+                    }
+                    return isDatabase ? applyDatabase(group) : applyOne(group.getFirst());
+                } catch (IOException failure) {
+                    return Optional.of("the program cannot write it: " + FileFailures.describe(failure));
+                }
+            }
+        }
+
+        private Optional<String> obstacleTo(Change change) throws IOException {
+            String path = change.getAfter().getPath();
+            if (writer.isBehindLink(path)
+                    || (folder.index.kind(path) != FileKind.LINK && Files.isSymbolicLink(placeOf(path))))
+                return Optional.of("it lies behind a link that leaves the folder. Write to a real folder");
+            Optional<String> target = movedTo(change).filter(result.getSkippedList()::contains);
+            if (target.isPresent())
+                return Optional.of("its new place " + target.get() + " does not come back. Move it in the program");
+            return obstacles.find(change);
+        }
+
+        /** The new path of a file that the change deletes. */
+        private Optional<String> movedTo(Change change) {
+            return Optional.ofNullable(written.get(change.getBefore().getSha256()))
+                    .filter(_ -> change.getAfter().getKind() != FileKind.FILE);
+        }
+
+        /** Equal bytes are no excuse here: two nodes may each have inserted the same row. */
+        private Optional<String> applyDatabase(List<Change> parts) throws IOException {
+            if (parts.stream().allMatch(Entries::keepsContent)) {
+                for (Change part : parts) applyPermissions(part);
+                return Optional.empty();
+            }
+            if (!parts.stream().allMatch(ReturnedFiles.this::isAsSeen))
+                return Optional.of(
+                        parts.stream().anyMatch(this::isWithheld)
+                                ? Obstacles.notSent(remedy)
+                                : "another machine has changed that database too. " + Obstacles.ONE_WRITER);
+            for (Change part : parts) if (!SqliteFiles.isUnchanged(part)) write(part);
+            return Optional.empty();
+        }
+
+        private boolean isWithheld(Change change) {
+            return Entries.isWithheld(folder.index.kind(change.getAfter().getPath()));
+        }
+
+        private Optional<String> applyOne(Change change) throws IOException {
+            FileEntry after = change.getAfter();
+            FileEntry present = folder.index.entry(after.getPath());
+            Path place = placeOf(after.getPath());
+            if (change.getIsAppended() && Files.isRegularFile(place, NOFOLLOW_LINKS) && continues(change)) {
+                LogFiles.append(
+                        place,
+                        drafts.of(after).orElseThrow(),
+                        change.getBefore().getSizeBytes());
+                applyPermissions(change);
+            } else if (!Entries.travels(present) && Files.exists(place, NOFOLLOW_LINKS)) return adopt(after);
+            else if (isAsSeen(change)) write(change);
+            else if (addsNothing(change, present)) applyPermissions(change);
+            else if (!isCachedCall(place))
+                return Optional.of(
+                        "so has another node, or something on the program's machine. Give each task a file of its own, or name a cache or scratch file in "
+                                + IgnoreRules.OWN_FILE);
+            return Optional.empty();
+        }
+
+        /** For a path that has stayed behind. The work could not see it, so it may only have made the same again. */
+        private Optional<String> adopt(FileEntry after) throws IOException {
+            Path place = placeOf(after.getPath());
+            Optional<Path> draft = drafts.of(after);
+            boolean isAlready = Files.isDirectory(place)
+                    ? after.getKind() == FileKind.FOLDER
+                    : draft.isPresent() && Files.isRegularFile(place) && Files.mismatch(place, draft.get()) < 0;
+            if (!isAlready) return Optional.of(Obstacles.notSent(remedy));
+            folder.record(FolderIndex.plain(after));
+            return Optional.empty();
+        }
+
+        /** Two machines that have continued a file with equal bytes may each have appended them. */
+        private boolean addsNothing(Change change, FileEntry present) throws IOException {
+            return Entries.keepsContent(change)
+                    || (Entries.haveSameContent(change.getAfter(), present)
+                            && !(change.getBefore().getSizeBytes() > 0 && continues(change)));
+        }
+
+        private boolean continues(Change change) throws IOException {
+            Optional<Path> draft = drafts.of(change.getAfter());
+            return draft.isPresent() && LogFiles.continues(draft.get(), change.getBefore());
+        }
+
+        private void applyPermissions(Change change) throws IOException {
+            FileEntry after = change.getAfter();
+            if (Entries.changesPermissions(change) && folder.index.kind(after.getPath()) == after.getKind())
+                FolderWriter.setPermissions(placeOf(after.getPath()), after.getPermissions());
+        }
+
+        /** Permissions that the work has not changed stay as the program has them. */
+        private void write(Change change) throws IOException {
+            FileEntry after = change.getAfter();
+            String path = after.getPath();
+            FileEntry present = folder.index.entry(path);
+            if (present.getKind() == after.getKind() && !Entries.changesPermissions(change))
+                after = after.toBuilder()
+                        .setPermissions(present.getPermissions())
+                        .build();
+            boolean deletesFile = present.getKind() == FileKind.FILE && after.getKind() != FileKind.FILE;
+            if (deletesFile
+                    && present.getModifiedNanos() < startNanos
+                    && movedTo(change).isEmpty()) {
+                var _ = kept.keep(placeOf(path), "deleted-" + commits, path);
+            }
+            Optional<Path> draft = drafts.of(after);
+            folder.record(writer.write(after, draft));
+            String sha256 = after.getSha256();
+            if (draft.isPresent()) sender.process.ifPresent(holder -> folder.holders.add(sha256, holder));
+        }
+    }
+
+    private Path placeOf(String path) {
+        return folder.index.root().resolve(path);
+    }
+
+    private static boolean isCachedCall(Path file) {
+        return CACHED_CALL.matcher(file.toString()).matches() && Files.exists(file.resolveSibling("../func_code.py"));
     }
 }

@@ -9,17 +9,21 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The authority of a folder while its program runs (FILE-1). */
 final class RunningProgram extends ProgramFolder implements FolderAuthority {
     private final ProgramLink link;
     private final EndedProgram successor;
+    private final Predicate<String> isOpenLog;
     private long commits;
 
-    RunningProgram(ProgramLink link, FolderIndex copy, EndedProgram successor) {
+    /** @param isOpenLog tells the files that are not saved, because each result would save them anew */
+    RunningProgram(ProgramLink link, FolderIndex copy, EndedProgram successor, Predicate<String> isOpenLog) {
         super(link, FileQuestion.getDefaultInstance(), copy);
         this.link = link;
         this.successor = successor;
+        this.isOpenLog = isOpenLog;
     }
 
     /** Lasting work also saves its changes, because the program may die before the other copies have fetched them. */
@@ -35,7 +39,8 @@ final class RunningProgram extends ProgramFolder implements FolderAuthority {
             left.addAll(result.getRefusedList());
             SavedChanges.Result saved = successor.saveDelivered(
                     changes.stream()
-                            .filter(one -> !one.getIsAppended()
+                            .filter(one -> !isOpenLog.test(one.getAfter().getPath())
+                                    && !SqliteFiles.isUnchanged(one)
                                     && !left.contains(one.getAfter().getPath()))
                             .toList(),
                     version);
@@ -45,6 +50,7 @@ final class RunningProgram extends ProgramFolder implements FolderAuthority {
         return new Outcome(
                 version,
                 Set.copyOf(result.getUnreadList()),
+                Set.copyOf(result.getRefusedList()),
                 result.getConflictsList().stream().findFirst());
     }
 }

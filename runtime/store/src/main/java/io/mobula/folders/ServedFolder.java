@@ -71,18 +71,25 @@ final class ServedFolder {
     /** Hashes only the files that have changed since the last program. */
     private void readFirst() throws IOException {
         FolderIndex earlier = FolderIndex.read(source.savedIndex, source.root);
+        var open = new OpenFiles(source.root);
         for (IndexedFile file : scan().differences(Set.of(""), earlier)) {
             index.put(file);
             noteEntry(file.getEntry());
             announce(file.getEntry().getPath());
-            if (!earlier.has(file)) earlier.put(file);
+            if (earlier.has(file)) continue;
+            // A memory map may change the file later without changing its times.
+            boolean isTrusted =
+                    !file.hasChangedNanos() || !open.isWritten(file.getEntry().getPath());
+            earlier.put(isTrusted ? file : file.toBuilder().clearChangedNanos().build());
         }
         isRead = true;
         List<Long> before = earlier.digests();
         List<Long> now = index.digests();
         for (int part = 0; part < IndexPart.COUNT; part++)
             if (!before.get(part).equals(now.get(part)))
-                earlier.pathsOfPart(part).forEach(path -> earlier.put(index.get(path)));
+                earlier.pathsOfPart(part).stream()
+                        .filter(path -> !earlier.entry(path).equals(index.entry(path)))
+                        .forEach(path -> earlier.put(index.get(path)));
         earlier.save(source.savedIndex);
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
@@ -205,7 +206,9 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
 
     private static String describe(Path path) throws IOException {
         if (Files.isSymbolicLink(path)) return "-> " + Files.readSymbolicLink(path);
-        return Files.isDirectory(path) ? "/" : Files.readString(path) + (Files.isExecutable(path) ? "*" : "");
+        return Files.isDirectory(path)
+                ? "/"
+                : Files.readString(path, ISO_8859_1) + (Files.isExecutable(path) ? "*" : "");
     }
 
     @Override

@@ -311,10 +311,12 @@ class TravellingFilesTest {
 
     @Test
     void aDeletedFileOfTheUserIsKeptAndAnEmptiedCacheDeletesNothing() throws IOException {
-        write(project, "a", "1");
+        Files.setLastModifiedTime(write(project, "a", "1"), FileTime.fromMillis(0));
         write(project, "b", "2");
+        write(project, "consumed", "3");
         FileClient node = cluster.node(1);
         Files.delete(node.workingFolder().resolve("a"));
+        Files.delete(node.workingFolder().resolve("consumed"));
         var _ = node.publish();
         assertEquals(List.of("1"), keptTexts());
         FileTrees.delete(base.resolve("node-1"));
