@@ -206,7 +206,7 @@ def test_a_library_is_offered_for_preloading_unless_its_import_may_differ(java, 
 
 
 def test_a_missing_file_of_the_project_is_explained(java):
-    with pytest.raises(Failure, match=r"data/a\.csv.*without \.env and the files that \.gitignore names"):
+    with pytest.raises(Failure, match=r"data/a\.csv.*without \.env and the files that Git ignores"):
         java.call("os:stat", "data/a.csv")
     with pytest.raises(Failure, match=r"'/no/a\.csv'$"):
         java.call("os:stat", "/no/a.csv")

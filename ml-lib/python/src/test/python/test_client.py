@@ -54,6 +54,7 @@ def test_a_function_is_uploaded_with_the_folder_of_its_package(server, flows, ca
     files = upload.files()
     assert upload.query == query | {"file": "shop.flows:letters"}
     assert json.loads(files.pop(".mobula-input.json", "null")) == input
+    assert files.pop(".mobula/upload/chosen") == b""
     assert sorted(files) == [".mobula-settings.pickle", "files/daily.yaml", "shop/__init__.py", "shop/flows.py"]
 
 

@@ -102,7 +102,7 @@ def test_an_upload_describes_the_files_and_requirements_that_stay_behind(start, 
     files = server.to("/definitions")[-1].files()
     assert (files[".mobula/upload/ignored"], files[".mobula/upload/requirements.txt"]) == (b"data//csv", b"numpy")
     [note] = capsys.readouterr().err.splitlines()
-    assert "does not get data/, which .gitignore names" in note
+    assert "does not get data/, which Git ignores" in note
 
 
 def test_a_missing_package_names_the_file_that_lists_the_packages(project, monkeypatch):

@@ -30,10 +30,7 @@ def launcher() -> list[str]:
             return ["bash", str(root / "mobula")]
     on_path = shutil.which("mobula")
     if on_path is None or Path(on_path) == Path(sys.argv[0]):
-        raise MobulaError(
-            "NO_CLUSTER",
-            "This package has no `mobula` command. Install the wheel, or give connect() the URL of the control API",
-        )
+        raise MobulaError("NO_CLUSTER", "This package has no `mobula` command. Install the wheel, or put it on PATH")
     return [on_path]
 
 

@@ -29,7 +29,7 @@ def describe(call: int, error: BaseException) -> Failed:
         text += ". If the name is right, add its package to the project's requirements"
     is_upload = not code_hash.known_roots
     if is_upload and isinstance(error, FileNotFoundError) and not os.path.isabs(str(error.filename or os.sep)):
-        text += ". The code has a copy of its project, without .env and the files that .gitignore names"
+        text += ". The code has a copy of its project, without .env and the files that Git ignores"
     return Failed(call, "PYTHON_FAILED", types, text, "".join(lines).rstrip() if len(lines) > 1 else "", cause)
 
 

@@ -1,4 +1,4 @@
-"""Stops code that looks for files which `.gitignore` has kept out of the project. It would silently find nothing.
+"""Stops code that looks for ignored files which were kept out of the project. It would silently find nothing.
 
 `IgnoredList` lists them in Java. A project without that list pays nothing.
 """
@@ -120,7 +120,7 @@ def _advice(path: str) -> str:
     without = f"the line /{path} lets the code run without it"
     if _remedy:
         return f". {_remedy}. In .mobulaignore, {without}"
-    return f" because .gitignore names it. In .mobulaignore, the line !/{path} sends it, and {without}"
+    return f" because Git ignores it or it may be private. In .mobulaignore, the line !/{path} sends it, and {without}"
 
 
 def _is_empty_stand_in(folder: str) -> bool:

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Refuses a file or folder of a deployment if {@code .gitignore} has kept it out of an upload. */
+/** Refuses a file or folder of a deployment if an upload has left it out as ignored. */
 final class IgnoredFiles {
     private IgnoredFiles() {}
 
@@ -30,10 +30,9 @@ final class IgnoredFiles {
         }
     }
 
-    /** Names the {@code .mobulaignore} beside the file, because a nearer {@code .gitignore} would override any other. */
     private static IllegalArgumentException refusal(String deployment, Path ignored) {
         return new IllegalArgumentException("Deployment " + deployment + " needs " + ignored
-                + ", which was not uploaded because .gitignore names it. To send it, add the line !/"
+                + ", which was not uploaded because Git ignores it or it may be private. To send it, add the line !/"
                 + ignored.getFileName() + " to the file " + ignored.resolveSibling(".mobulaignore"));
     }
 }

@@ -192,7 +192,7 @@ class DeploymentFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            a.pkl     | a.pkl       | 2 | needs a.pkl, which was not uploaded because .gitignore names it
+            a.pkl     | a.pkl       | 2 | needs a.pkl, which was not uploaded because Git ignores it
             old/a.pkl | old//pkl    | 2 | add the line !/old to the file .mobulaignore
             b.pkl     | a.pkl       | 2 | there is no such file
             model     | model/a.log | 0 | is valid

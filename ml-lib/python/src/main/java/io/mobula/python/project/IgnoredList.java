@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the paths that {@code .gitignore} has left out, so that {@code mobula._worker.ignored} can stop code that looks for
+ * Lists the ignored paths that were left out, so that {@code mobula._worker.ignored} can stop code that looks for
  * them. The list does not count as code, because each new log changes it.
  *
  * <p>A path is relative to the project, and that of a folder ends with a slash. The suffixes of the names in the folder may

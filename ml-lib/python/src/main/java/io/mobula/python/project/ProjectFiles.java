@@ -3,6 +3,7 @@ package io.mobula.python.project;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.python.PythonException;
+import io.mobula.workflow.folder.UploadDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +34,7 @@ final class ProjectFiles {
 
     private final Path root;
     private final SortedMap<String, Path> files = new TreeMap<>();
-    private final List<Path> ignoredByGit = new ArrayList<>();
+    private final List<Path> ignored = new ArrayList<>();
     private final Set<Path> openFolders = new HashSet<>();
 
     private ProjectFiles(Path root) {
@@ -43,29 +45,34 @@ final class ProjectFiles {
         return read(project, leftOut, List.of(), _ -> {});
     }
 
-    /**
-     * @param leftOut absolute paths of files and folders
-     * @param notUploaded the paths that {@code .gitignore} has left out before the folder came here
-     * @param notes gets a line about the files that {@code .gitignore} leaves out
-     */
-    static SortedMap<String, Archive.File> read(
-            Path project, Set<Path> leftOut, List<String> notUploaded, Consumer<String> notes) throws IOException {
+    /** @param excluded patterns that count like the first lines of {@code .mobulaignore} */
+    static ProjectFiles of(Path project, List<String> excluded) throws IOException {
         var found = new ProjectFiles(project);
         if (Files.isDirectory(project)) {
-            found.addFolder(project, IgnoreRules.above(project));
+            IgnoreRules rules = IgnoreRules.above(project, excluded);
+            found.addFolder(project, UploadDescription.isChosen(project) ? rules.withoutGit() : rules);
             for (String name : Requirements.FILES) found.addEvenIfIgnored(project.resolve(name));
         } else if (!Files.exists(project)) throw found.refusal("it does not exist");
         else if (project.toString().endsWith(".py") || project.toString().endsWith(".ipynb")) {
             found.addEvenIfIgnored(project);
             found.addEvenIfIgnored(Path.of(project + ".lock"));
         } else throw found.refusal("it is neither a folder nor a file that ends with .py or .ipynb");
+        return found;
+    }
+
+    /**
+     * @param leftOut absolute paths of files and folders
+     * @param notUploaded the ignored paths that were left out before the folder came here
+     * @param notes gets a line about the ignored files
+     */
+    static SortedMap<String, Archive.File> read(
+            Path project, Set<Path> leftOut, List<String> notUploaded, Consumer<String> notes) throws IOException {
+        ProjectFiles found = of(project, List.of());
         found.files.values().removeIf(file -> leftOut.stream().anyMatch(file::startsWith));
+        found.ignored.removeIf(path -> leftOut.stream().anyMatch(path::startsWith));
         SortedMap<String, Path> large = found.takeLarge();
         found.checkSize();
-        found.ignoredByGit.removeIf(
-                path -> found.files.containsKey(project.relativize(path).toString())
-                        || leftOut.stream().anyMatch(path::startsWith));
-        if (!found.ignoredByGit.isEmpty()) notes.accept(found.ignoredNote());
+        found.ignoredNote().ifPresent(notes);
         var contents = new TreeMap<String, Archive.File>();
         if (!large.isEmpty()) {
             notes.accept(PrintableText.of("The project's large files, such as " + large.firstKey()
@@ -78,9 +85,20 @@ final class ProjectFiles {
             contents.put(file.getKey(), new Archive.File(Files.readAllBytes(path), Files.isExecutable(path)));
         }
         var ignored = new ArrayList<>(notUploaded);
-        found.ignoredByGit.forEach(path -> ignored.add(IgnoredList.entry(project, found.relative(path))));
+        ignored.addAll(found.ignoredEntries());
         if (!ignored.isEmpty()) contents.put(IgnoredList.FILE, IgnoredList.toFile(ignored));
         return contents;
+    }
+
+    Set<String> names() {
+        return files.keySet();
+    }
+
+    /** As in {@link IgnoredList}. */
+    List<String> ignoredEntries() {
+        return ignored.stream()
+                .map(path -> IgnoredList.entry(root, relative(path)))
+                .toList();
     }
 
     private String relative(Path path) {
@@ -89,6 +107,7 @@ final class ProjectFiles {
 
     private void addEvenIfIgnored(Path file) {
         if (Files.isRegularFile(file)) files.put(file.getFileName().toString(), file);
+        ignored.remove(file);
     }
 
     /** Follows links, because their targets are not on the nodes. */
@@ -102,7 +121,7 @@ final class ProjectFiles {
             boolean isFolder = Files.isDirectory(entry);
             IgnoreRules.Verdict verdict = rules.judge(entry, isFolder);
             if (verdict == IgnoreRules.Verdict.EXCLUDED || !(isFolder || Files.isRegularFile(entry))) continue;
-            if (verdict == IgnoreRules.Verdict.NEEDS_CONSENT) ignoredByGit.add(entry);
+            if (verdict == IgnoreRules.Verdict.NEEDS_CONSENT) ignored.add(entry);
             else if (isFolder) addFolder(entry, rules);
             else files.put(root.relativize(entry).toString(), entry);
             if (files.size() > MAX_FILES) throw tooMany();
@@ -110,16 +129,18 @@ final class ProjectFiles {
         openFolders.remove(real);
     }
 
-    private String ignoredNote() {
-        String names = ignoredByGit.stream()
+    Optional<String> ignoredNote() {
+        if (ignored.isEmpty()) return Optional.empty();
+        String names = ignored.stream()
                 .sorted(Comparator.comparingInt(Path::getNameCount))
                 .limit(MAX_NAMED)
                 .map(this::relative)
                 .collect(Collectors.joining(", "));
-        int more = ignoredByGit.size() - MAX_NAMED;
-        return PrintableText.of("Python code does not get " + names + (more > 0 ? " and " + more + " more" : "")
-                + ", which .gitignore names. In " + IgnoreRules.OWN_FILE
-                + ", a line !NAME sends a file or folder, and a line NAME leaves it out without this note");
+        int more = ignored.size() - MAX_NAMED;
+        return Optional.of(
+                PrintableText.of("Python code does not get " + names + (more > 0 ? " and " + more + " more" : "")
+                        + ", which Git ignores or which may be private. In " + IgnoreRules.OWN_FILE
+                        + ", a line !NAME sends a file or folder, and a line NAME leaves it out without this note"));
     }
 
     static List<Path> entries(Path folder) throws IOException {

@@ -14,7 +14,7 @@ import java.util.Optional;
  * {@code mobula._client.archive} describes it in a folder that is not part of the project.
  *
  * @param folders the nearest first; an upload ends with that description
- * @param ignored what {@code .gitignore} has kept out of the upload, as in {@link IgnoredList}
+ * @param ignored the ignored paths that the upload lacks, as in {@link IgnoredList}
  */
 record Surroundings(List<Path> folders, List<String> ignored) {
     static Surroundings of(Path project, Map<String, String> variables) throws IOException {

@@ -38,7 +38,7 @@ class LeftOutTest extends ProjectFolders {
         var _ = ProjectFiles.read(folder, Set.of(), List.of(), notes::add);
 
         assertEquals(1, notes.size());
-        assertTrue(notes.getFirst().contains("does not get data/, lib/big.pkl, which .gitignore"), notes.getFirst());
+        assertTrue(notes.getFirst().contains("does not get data/, lib/big.pkl, which Git"), notes.getFirst());
     }
 
     private Object count() {
@@ -101,6 +101,16 @@ class LeftOutTest extends ProjectFolders {
         write("ml/job.py", SEARCH);
         write(".mobula/upload/ignored", "other/data/\0ml/data//csv/json\0ml/a.log");
         assertEquals("a.log data//csv/json", listed("ml"));
+    }
+
+    @Test
+    void aNodeKeepsTheFilesThatTheClientHasChosen() throws IOException {
+        write("ml/.gitignore", "*.csv");
+        write("ml/tracked.csv", "");
+        write(".mobula/upload/chosen", "");
+        assertEquals(
+                Set.of(".gitignore", "tracked.csv"),
+                ProjectFiles.read(folder.resolve("ml"), Set.of()).keySet());
     }
 
     @Test

@@ -30,28 +30,8 @@ class ProjectFilesTest extends ProjectFolders {
         return names;
     }
 
-    /** The Python client has the same rules, because ignored files must not leave its machine. */
-    private static Set<String> namesInAnUpload(Path project) throws IOException, InterruptedException {
-        String program = """
-                import pathlib, sys, zipfile
-                from mobula._client.archive import pack
-                with pack(pathlib.Path(sys.argv[1]), {}) as upload:
-                    print(*zipfile.ZipFile(upload).namelist(), sep="\\n")
-                """;
-        var builder = new ProcessBuilder("python3", "-B", "-c", program, project.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().put("PYTHONPATH", "src/main/python");
-        Process client = builder.start();
-        List<String> lines = client.inputReader()
-                .lines()
-                .filter(name -> !name.startsWith(".mobula/upload/")) // describes the surroundings of the project
-                .toList();
-        assertEquals(0, client.waitFor(), lines::toString);
-        return Set.copyOf(lines);
-    }
-
     @Test
-    void leavesOutWhatGitIgnoresAndAllEnvironments() throws IOException, InterruptedException {
+    void leavesOutWhatGitIgnoresAndAllEnvironments() throws IOException {
         write(".git/HEAD", "");
         write(".gitignore", "*.log\n!keep.log\n/ml/top.txt\nuv.lock\n*.pkl\n");
         write("ml/.gitignore", "# data\ndata/\n/build\nout/**/*.csv\nv[0-9].txt  \n\\#*\n");
@@ -65,20 +45,18 @@ class ProjectFilesTest extends ProjectFolders {
         for (String name : List.of(".git", "x.pyc", "node_modules", ".idea", ".DS_Store")) write("ml/more/" + name, "");
 
         assertEquals(Set.copyOf(kept), names(folder.resolve("ml")));
-        assertEquals(Set.copyOf(kept), namesInAnUpload(folder.resolve("ml")));
     }
 
     @Test
-    void aProjectInAnIgnoredFolderHasItsFiles() throws IOException, InterruptedException {
+    void aProjectInAnIgnoredFolderHasItsFiles() throws IOException {
         write(".git/HEAD", "");
         write(".gitignore", "*\n");
         write("work/a.py", "");
         assertEquals(Set.of("a.py"), names(folder.resolve("work")));
-        assertEquals(Set.of("a.py"), namesInAnUpload(folder.resolve("work")));
     }
 
     @Test
-    void theKeysAndTheDataOfAClusterDoNotTravel() throws IOException, InterruptedException {
+    void theKeysAndTheDataOfAClusterDoNotTravel() throws IOException {
         Set<String> kept = Set.of("a.py", "cluster.conf", "lib/token", "lib/nodes/b.py");
         for (String name : kept) write("ml/" + name, "");
         for (String name : List.of("token", "secrets.key", "tls/ca.crt", "nodes/a", "logs/a", "hosts.json"))
@@ -86,7 +64,6 @@ class ProjectFilesTest extends ProjectFolders {
         for (String name : List.of("cluster.conf", "token", "tls/ca.key")) write("ml/inner/" + name, "");
 
         assertEquals(kept, names(folder.resolve("ml")));
-        assertEquals(kept, namesInAnUpload(folder.resolve("ml")));
     }
 
     @Test

@@ -15,7 +15,17 @@ public final class UploadDescription {
     private UploadDescription() {}
 
     /**
-     * Returns the paths that {@code .gitignore} has left out, relative to the top of the upload. That of a folder ends
+     * Whether the folder lies in an upload whose files were chosen on the user's machine. A node must not choose again: it
+     * has other lists, and does not know which files Git tracks.
+     */
+    public static boolean isChosen(Path folder) {
+        for (Path top = folder; top != null; top = top.getParent())
+            if (Files.exists(top.resolve(FOLDER).resolve("chosen"))) return true;
+        return false;
+    }
+
+    /**
+     * Returns the ignored paths that were left out, relative to the top of the upload. That of a folder ends
      * with a slash, and the suffixes of its files may follow, as in {@code data//csv/json}.
      */
     public static List<String> ignored(Path top) throws IOException {
