@@ -12,10 +12,14 @@ from fnmatch import fnmatchcase
 from types import FrameType
 from typing import Any
 
+from mobula._worker import presence
+
 _FILES = (".mobula-left-out", ".mobula-ignored")
 """The second is the name in release `bab90e384`."""
 _LISTINGS = ("os.listdir", "os.scandir")
 _EVENTS = frozenset((*_LISTINGS, "open", "glob.glob/2", "pathlib.Path.glob", "pathlib.Path.rglob"))
+_REMOVALS = {"os.remove": 1, "os.rmdir": 1, "os.rename": 2}
+"""With the position of the argument `dir_fd`."""
 
 _paths: dict[str, dict[tuple[str, ...], dict[str, str]]] = {}
 """For each copy of the project: the ignored paths, by the names of their folder and by their own name."""
@@ -27,7 +31,10 @@ _absent: set[str] = set()
 """Patterns such as `/copy/data/*.py`. Lists of release `bab90e384` name the suffixes that a folder lacks instead."""
 
 _cleared: set[str] = set()
-"""The folders that the code has removed, and so would be empty on the user's machine too."""
+"""The paths that the code has removed, and so would be gone on the user's machine too."""
+
+_claimed: set[str] = set()
+"""The ignored paths of which the code was told that they exist."""
 
 _noted: set[str] = set()
 _remedy: str | None = None
@@ -52,6 +59,7 @@ def guard_paths(folder: str, entries: list[str], remedy: str | None) -> None:
     _remedy = remedy
     if not _paths:
         sys.addaudithook(_check)
+        presence.add(_kind_of)
     for spelling in (folder, os.path.realpath(folder)):
         by_folder = _paths[spelling + os.sep] = {}
         _absent.update(spelling + entry for entry in entries if entry.startswith("/"))
@@ -68,6 +76,8 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
     if event == "shutil.rmtree":
         with contextlib.suppress(OSError, TypeError):
             _cleared.add(os.path.realpath(os.fsdecode(arguments[0])))
+    if event in _REMOVALS and arguments[_REMOVALS[event]] == -1:
+        _note_removal(arguments[0])
     if event not in _EVENTS or isinstance(arguments[0], int):
         return
     if event == "open" and arguments[2] & (os.O_CREAT | os.O_WRONLY):
@@ -86,11 +96,55 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
             is_beside = parts == [*names[:-1], "*"]
             is_reached = _reaches(parts, names, path.endswith("/") and _may_have_suffix(folder + path, wanted))
         is_missing = is_reached and not os.path.lexists(folder + path)  # the run may have made it anew
+        is_missing |= is_inside and _lacks_in_claimed(folder + path, wanted)
         searches = is_inside and event != "open" and (event not in _LISTINGS or _is_called_by_project(sys._getframe(1)))
         if is_missing and is_beside and not _remedy and _holds_code(folder, names[:-1]):
             _note_gap(path)
         elif is_missing or (searches and _is_empty_stand_in(folder + path)):
-            raise IgnoredFileError(f"The code looks for {path}, which was not sent{_advice(path)}")
+            raise _not_sent(path)
+
+
+def _not_sent(path: str) -> IgnoredFileError:
+    return IgnoredFileError(f"The code looks for {path}, which was not sent{_advice(path)}")
+
+
+def _kind_of(wanted: str) -> presence.Kind | None:
+    """An ignored folder is made, because code that has found it may write there. The names within it are unknown."""
+    for parts, path, folder in _candidates("open", wanted):
+        names = path.rstrip("/").split("/")
+        if parts[: len(names)] != names or _was_cleared(wanted):
+            continue
+        if parts != names:
+            if path.endswith("/") and _may_have_suffix(folder + path, wanted):
+                raise _not_sent(path)
+        elif not path.endswith("/"):
+            _claimed.add(folder + path)
+            return "file"
+        else:
+            _claimed.add(folder + path)
+            os.makedirs(wanted, exist_ok=True)
+            return "folder"
+    return None
+
+
+def _was_cleared(path: str) -> bool:
+    names = os.path.realpath(path).split(os.sep)
+    return any(os.sep.join(names[:depth]) in _cleared for depth in range(len(names), 1, -1))
+
+
+def _lacks_in_claimed(place: str, wanted: str) -> bool:
+    is_pattern = any(sign in wanted for sign in "*?[")
+    return place in _claimed and not is_pattern and not os.path.lexists(wanted) and not _was_cleared(wanted)
+
+
+def _note_removal(removed: Any) -> None:
+    with contextlib.suppress(OSError, TypeError):
+        wanted = os.path.abspath(os.fsdecode(removed))
+        for _, path, folder in _candidates("open", wanted):
+            if wanted == folder + path and _lacks_in_claimed(wanted, wanted):
+                raise _not_sent(path)
+            if f"{wanted}/".startswith(f"{folder}{path.rstrip('/')}/") and not os.path.islink(wanted):
+                _cleared.add(os.path.realpath(wanted))
 
 
 def _holds_code(top: str, names: list[str]) -> bool:

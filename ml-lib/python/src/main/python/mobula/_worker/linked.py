@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
 
+from mobula._worker import presence
 from mobula._worker.ignored import IgnoredFileError
 
 _CHANGED, _NOT_SENT = "/mobula/changed-since-the-start", "/mobula/not-sent"
@@ -24,6 +25,16 @@ def guard(folder: str, remedy: str, shared_folders: Sequence[str] = ()) -> None:
     _shared.update(folder + one for one in shared_folders)
     sys.addaudithook(functools.partial(_check, folder, remedy))
     os.lstat = functools.partial(_lstat, folder, os.lstat)
+    presence.add(functools.partial(_kind_of, folder, remedy))
+
+
+def _kind_of(folder: str, remedy: str, path: str) -> presence.Kind | None:
+    """A file whose link leads nowhere exists, and reading it fails. The names within such a folder are unknown."""
+    if _target(folder, path) not in (_NOT_SENT, _CHANGED):
+        return None
+    if path in _shared or not os.path.islink(path):
+        _check(folder, remedy, "os.listdir", (path,))
+    return "file"
 
 
 def _lstat(folder: str, plain: Callable[..., os.stat_result], path: Any, **options: Any) -> os.stat_result:
