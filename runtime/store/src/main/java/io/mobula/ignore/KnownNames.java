@@ -29,9 +29,9 @@ final class KnownNames {
     /** A folder with this file is a cache, which counts as ignored. Libraries also put it beside a user's models. */
     static final String CACHE_TAG = "CACHEDIR.TAG";
 
-    /** The backups and swap files of Vim, Emacs, nano, Kate, sed and merge tools. Each group is the original's name. */
-    private static final Pattern COPY = Pattern.compile(
-            "(.+?)(?:\\.~\\d+)?~|#(.+)#|\\.(.+)\\.(?:sw[a-p]|kate-swp)|(.+)\\.(?:bak|backup|old|orig|save(?:\\.\\d+)?)");
+    /** The endings of the backups and swap files of Vim, Emacs, nano, Kate, sed and merge tools. */
+    private static final Pattern OF_COPY =
+            Pattern.compile("(?:\\.~\\d+)?~$|#$|\\.(?:sw[a-p]|kate-swp|bak|backup|old|orig|save)$");
 
     private KnownNames() {}
 
@@ -41,10 +41,12 @@ final class KnownNames {
 
     /** The names of which this one may be an editor's copy. */
     static List<String> originalsOf(String name) {
-        Matcher copy = COPY.matcher(name);
-        if (!copy.matches()) return List.of();
-        // Vim adds no second dot to a name that begins with one.
-        if (copy.group(3) != null) return List.of(copy.group(3), "." + copy.group(3));
-        return List.of(copy.group(copy.group(1) != null ? 1 : copy.group(2) != null ? 2 : 4));
+        // Each file of a project comes here, so the search begins as late as it can.
+        int start = Math.max(name.lastIndexOf('.'), 0);
+        Matcher ending = OF_COPY.matcher(name);
+        if (!ending.find(start) || ending.start() == 0) return List.of();
+        String rest = name.substring(0, ending.start());
+        // Swap files get a dot or a hash in front, but Vim adds no dot to a name that begins with one.
+        return rest.matches("[.#].+") ? List.of(rest, rest.substring(1)) : List.of(rest);
     }
 }

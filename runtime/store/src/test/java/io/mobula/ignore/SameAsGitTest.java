@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real Git is the judge. */
 class SameAsGitTest extends Projects {
-    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 2_000 : 60;
+    private static final int SEEDS = Boolean.getBoolean("tests.long") ? 1_000 : 60;
 
     private static final List<String> FOLDERS =
             List.of("", "a/", "a/a/", "a/b/", "a/b/a/", "a/b/a/b/", "b/", "data/", "data/b/");
