@@ -8,7 +8,7 @@ import java.util.List;
 /** An earlier release, built from the history of the repository, once for each user. */
 record Release(String commit) {
     static final Release THIRD = new Release("f9ca2fbd");
-    static final Release LAST = new Release("bab90e384");
+    static final Release LAST = new Release("cddf164f1");
 
     String classPath(Checkout checkout) throws IOException {
         if (!isBuilt()) build(checkout);

@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -143,7 +142,7 @@ class StoredBankProcessIT {
                 .timeout(LIMIT)
                 .build();
         try (var client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = poll(
+            HttpResponse<String> answer = StoredData.poll(
                     () -> client.send(request, HttpResponse.BodyHandlers.ofString()),
                     last -> !List.of(202, 503, 504).contains(last.statusCode()));
             assertEquals(200, answer.statusCode(), answer.body());
@@ -152,16 +151,6 @@ class StoredBankProcessIT {
     }
 
     private static <T> void awaitEquals(T expected, Callable<T> actual) throws Exception {
-        assertEquals(expected, poll(actual, expected::equals));
-    }
-
-    /** Returns the first value that is final, or the last one within the limit. */
-    private static <T> T poll(Callable<T> read, Predicate<T> isFinal) throws Exception {
-        long endNanos = System.nanoTime() + LIMIT.toNanos();
-        while (true) {
-            T value = read.call();
-            if (isFinal.test(value) || System.nanoTime() - endNanos > 0) return value;
-            Thread.sleep(200);
-        }
+        assertEquals(expected, StoredData.poll(actual, expected::equals));
     }
 }

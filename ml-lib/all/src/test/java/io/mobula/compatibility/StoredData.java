@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
@@ -25,6 +27,7 @@ final class StoredData {
 
     private static final Pattern PORT = Pattern.compile("port = (\\d+)");
     private static final Duration MAX_PORT_WAIT = Duration.ofMinutes(3);
+    private static final Duration MAX_POLL = Duration.ofMinutes(2);
 
     private StoredData() {}
 
@@ -46,6 +49,16 @@ final class StoredData {
         while (port.find())
             while (isTaken(Integer.parseInt(port.group(1))) && System.nanoTime() - endNanos < 0) Thread.sleep(200);
         return TestCluster.start(cluster, product(dir), 1, settings);
+    }
+
+    /** Returns the first value that is final, or the last one within the limit. */
+    static <T> T poll(Callable<T> read, Predicate<T> isFinal) throws Exception {
+        long endNanos = System.nanoTime() + MAX_POLL.toNanos();
+        while (true) {
+            T value = read.call();
+            if (isFinal.test(value) || System.nanoTime() - endNanos > 0) return value;
+            Thread.sleep(200);
+        }
     }
 
     private static boolean isTaken(int port) {

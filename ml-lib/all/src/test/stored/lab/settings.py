@@ -1,0 +1,3 @@
+"""A module whose global lab.py changes."""
+
+UNIT = "none"
