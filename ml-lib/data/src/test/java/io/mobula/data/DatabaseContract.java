@@ -2,6 +2,7 @@ package io.mobula.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,6 +103,24 @@ abstract class DatabaseContract extends FormatFixture {
         assertEquals(ROWS, source.writeJdbc(mobula, database(), "copied", Jdbc.Mode.REPLACE));
 
         assertCopyEqualsReference();
+    }
+
+    @Test
+    void replacingRowsNeverChangesAnotherTable() throws Exception {
+        if (url().startsWith("jdbc:duckdb")) return; // It has no such foreign keys.
+        client("""
+                CREATE TABLE towns (id INTEGER PRIMARY KEY);
+                CREATE TABLE shops (town INTEGER, FOREIGN KEY (town) REFERENCES towns (id) ON DELETE CASCADE);
+                INSERT INTO towns VALUES (1);
+                INSERT INTO shops VALUES (1);
+                """);
+        DataTable towns = DataTable.parquet(parquet("towns.parquet", "SELECT 1::INTEGER AS id"));
+        Executable replace = () -> towns.writeJdbc(mobula, database(), "towns", Jdbc.Mode.REPLACE);
+
+        if (url().startsWith("jdbc:sqlite")) assertDoesNotThrow(replace); // By default, it ignores foreign keys.
+        else assertTrue(assertThrows(TableException.class, replace).getMessage().contains("shops, whose column town"));
+
+        assertEquals("1", client("SELECT count(*) FROM shops JOIN towns ON town = id;"));
     }
 
     @Test

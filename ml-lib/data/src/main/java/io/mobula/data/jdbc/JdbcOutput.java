@@ -157,12 +157,10 @@ public final class JdbcOutput {
                 ResultSet count = statement.executeQuery("SELECT count(*) FROM (" + shared + ") doubled")) {
             doubled = count.next() ? count.getLong(1) : 0;
         } catch (SQLException incomparable) {
-            connection.rollback();
-            LOG.warn(
-                    "This step had appended to {} before, and its rows may now be there twice: {}",
-                    table,
-                    incomparable.getMessage());
-            return;
+            throw new SQLException(
+                    "this step had succeeded before, and the database cannot tell whether the table still has its rows (%s). Mark the step as done, or delete those rows and start a new run"
+                            .formatted(incomparable.getMessage()),
+                    incomparable);
         }
         if (doubled > 0)
             throw new SQLException(
@@ -183,7 +181,7 @@ public final class JdbcOutput {
         try (Statement statement = connection.createStatement()) {
             if (dialect == SqlDialect.MYSQL) // else an id of 0 would become the next free one
             statement.execute("SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'NO_AUTO_VALUE_ON_ZERO')");
-            if (mode == Jdbc.Mode.REPLACE) statement.executeUpdate("DELETE FROM " + target);
+            if (mode == Jdbc.Mode.REPLACE) DependentRows.deleteAllOf(connection, table);
             for (var some : attempts.stream()
                     .gather(Gatherers.windowFixed(MAX_LISTED_ATTEMPTS))
                     .toList()) {
