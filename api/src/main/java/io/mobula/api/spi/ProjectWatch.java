@@ -14,9 +14,8 @@ public interface ProjectWatch extends AutoCloseable {
      *
      * @param read the files that were not changed
      * @param isComplete false if the project has too many folders, or if the kernel has dropped events
-     * @param isShared whether this process has had another watch at the same time
      */
-    record Use(Set<Path> read, Set<Path> written, boolean isComplete, boolean isShared) {}
+    record Use(Set<Path> read, Set<Path> written, boolean isComplete) {}
 
     Use soFar();
 

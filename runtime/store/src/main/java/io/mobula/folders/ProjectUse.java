@@ -29,7 +29,6 @@ public final class ProjectUse implements ProjectWatch {
     private final Set<Path> opened = new HashSet<>();
     private final Set<Path> written = new HashSet<>();
     private boolean isComplete = true;
-    private boolean isShared;
 
     private ProjectUse() {}
 
@@ -57,7 +56,6 @@ public final class ProjectUse implements ProjectWatch {
         if (project.isEmpty()) return Optional.empty();
         var use = new ProjectUse();
         OPEN.add(use);
-        if (OPEN.size() > 1) OPEN.forEach(each -> each.isShared = true);
         return Optional.of(use);
     }
 
@@ -90,7 +88,7 @@ public final class ProjectUse implements ProjectWatch {
                 if (changedMillis > beginMillis && changedMillis <= nowMillis) written.add(file);
             }
             opened.removeAll(written);
-            return new Use(Set.copyOf(opened), Set.copyOf(written), isComplete, isShared);
+            return new Use(Set.copyOf(opened), Set.copyOf(written), isComplete);
         }
     }
 

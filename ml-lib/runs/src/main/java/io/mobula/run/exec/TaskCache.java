@@ -184,11 +184,15 @@ final class TaskCache {
 
     void put(String key, StepCache.Entry entry) {
         Duration age = scope.options.cache().orElseThrow().age();
-        if (TaskReads.areCut(entry.reads())) warn(TaskReads.TOO_MANY);
-        store.put(key, entry, age, scope.run.now(), facts.origin(this.key.orElseThrow(), key));
-        new SharedResults(scope, places)
-                .put(key, entry, age)
-                .ifPresent(why -> warn("does not share its result, because " + why));
+        Optional<String> unseen = TaskReads.unseenFiles(entry.reads());
+        if (unseen.isPresent() && scope.options.files().isEmpty()) {
+            warn("is not cached, because Mobula cannot see " + unseen.get() + ". " + TaskReads.DECLARE);
+        } else {
+            store.put(key, entry, age, scope.run.now(), facts.origin(this.key.orElseThrow(), key));
+            new SharedResults(scope, places)
+                    .put(key, entry, age)
+                    .ifPresent(why -> warn("does not share its result, because " + why));
+        }
         takeWarnings().forEach(scope.run.writer::append);
     }
 

@@ -9,11 +9,13 @@ import io.mobula.run.reads.ReadTracker;
 import io.mobula.run.reads.ReadTracker.Need;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The decider's side of the {@link StepReads} of one task. Confined to the task's thread. */
 final class TaskReads {
+    static final String DECLARE = "Declare their folder with readsFile(…), or with \"files\" under \"cache\"";
     static final String TOO_MANY =
-            "depends on more files than Mobula can record, so it notices only the changes of some. Declare their folder with readsFile(…), or with \"files\" under \"cache\"";
+            "depends on more files than Mobula can record, so it notices only the changes of some. " + DECLARE;
 
     private final Scope scope;
     private final TaskCode code;
@@ -74,6 +76,14 @@ final class TaskReads {
     /** Whether some of the reads were dropped, so that the step must warn. */
     static boolean areCut(Optional<StepReads> reads) {
         return reads.filter(all -> all.unseen().contains(ReadTracker.TOO_MANY)).isPresent();
+    }
+
+    /** Names the files that the step may have read without a record. */
+    static Optional<String> unseenFiles(Optional<StepReads> reads) {
+        return reads.stream()
+                .flatMap(all -> all.unseen().stream())
+                .filter(Set.of(ReadTracker.TOO_MANY, ReadTracker.NOT_WATCHED)::contains)
+                .findFirst();
     }
 
     private ReadCheck check() {

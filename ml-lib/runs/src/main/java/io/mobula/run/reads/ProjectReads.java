@@ -47,7 +47,7 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
                         && Files.isRegularFile(file);
         var reads = new ArrayList<Read>();
         for (Path file : use.read().stream().sorted().toList())
-            if (mayBeReadByWork(file, use) && mayCount.test(file))
+            if (mayBeReadByWork(file) && mayCount.test(file))
                 reads.add(NamedPath.read(Kind.CONTENTS, relative(file).toString()));
         for (Path file : use.written().stream().sorted().toList())
             if ((paths.mentions(file) || (isLong && paths.namesOtherOfType(file))) && mayCount.test(file))
@@ -55,11 +55,10 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
         return new StepReads(reads, use.isComplete() ? List.of() : List.of("some of the files in its large project"));
     }
 
-    /** A step that names its own table has not read the tables of the steps beside it. */
-    private boolean mayBeReadByWork(Path file, ProjectWatch.Use use) {
+    /** A step may count the files of the steps beside it, which only costs a needless run. */
+    private boolean mayBeReadByWork(Path file) {
         if (paths.mentions(file)) return true;
-        if (FileTree.type(file).equals(".")) return false;
-        return isLong ? paths.namesOtherOfType(file) : !use.isShared() || !paths.namesOtherOfType(file);
+        return !FileTree.type(file).equals(".") && (!isLong || paths.namesOtherOfType(file));
     }
 
     /** Each node has the project at another path. */

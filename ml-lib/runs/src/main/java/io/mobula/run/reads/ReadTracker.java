@@ -59,6 +59,9 @@ public final class ReadTracker implements AutoCloseable {
     /** Among the {@link StepReads#unseen} if reads were dropped. */
     public static final String TOO_MANY = "some of its files, because they are too many";
 
+    /** Among the {@link StepReads#unseen} if this system cannot tell which files are opened. */
+    public static final String NOT_WATCHED = "files whose paths it computes";
+
     private static final int MAX_TEXTS = 100_000;
     private static final ScopedValue<ReadTracker> CURRENT = ScopedValue.newInstance();
 
@@ -150,7 +153,7 @@ public final class ReadTracker implements AutoCloseable {
         if (need == Need.ALL) mayBeCreated.addAll(paths.missing());
         if (need == Need.FILES && !paths.mayCompute()) return;
         project = ProjectReads.begin(values.storage(), paths, isLong);
-        if (project.isEmpty() && paths.mayCompute()) unseen.add("files whose paths it computes");
+        if (project.isEmpty() && paths.mayCompute()) unseen.add(NOT_WATCHED);
     }
 
     /** A result from the cache is valid only while the paths in it are. */

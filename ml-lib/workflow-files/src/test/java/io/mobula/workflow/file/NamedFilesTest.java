@@ -152,11 +152,11 @@ class NamedFilesTest extends FileTests {
     }
 
     @Test
-    void aFolderThatIsTooLargeToWatchIsReported() throws IOException {
+    void aFolderThatIsTooLargeToWatchPreventsCaching() throws IOException {
         Files.createDirectory(folder.resolve("in"));
         for (int i = 0; i < 20_001; i++) write("in/" + i, "");
         assertContains(
-                "more files than Mobula can record",
+                "is not cached, because Mobula cannot see some of its files",
                 cached("shell: test -d DATA/in").err());
     }
 
