@@ -9,8 +9,8 @@ import io.mobula.run.partition.InputMapping;
  * w.task("average").reads("daily", PartitionMapping.last(7)).produces(average).run(() -> average());
  * }
  *
- * <p>Without a mapping, a step by time reads the periods that overlap its own, such as the 7 days of its week, and a step
- * by name reads that name. Any other step reads all partitions.
+ * <p>Without a mapping, a step by time reads the periods that make up its own, such as the 7 days of its week, or the one
+ * period that contains its own. It fails if the input has no such periods. A step by name reads that name. Any other step reads all partitions.
  */
 public final class PartitionMapping {
     private static final int MAX_WINDOW = 100_000;

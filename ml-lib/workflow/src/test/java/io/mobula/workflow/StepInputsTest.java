@@ -50,6 +50,15 @@ class StepInputsTest extends OneSession {
                         "it reads partition known[2026-03-02], which has no version",
                         step -> step.reads("known").produces(Asset.named("c").partitions(DAYS))),
                 misfit(
+                        "it reads partition known[2026-02-24], but that asset has only the days from 2026-03-01",
+                        step -> step.reads("known")
+                                .produces(Asset.named("e")
+                                        .partitions(Partitions.weeks(FIRST.minusDays(5), ZoneOffset.UTC)))),
+                misfit(
+                        "the partitions of asset 'known' (days from 2026-03-01 (UTC)) reach beyond its own period",
+                        step -> step.reads("known")
+                                .produces(Asset.named("f").partitions(Partitions.days(FIRST, ZoneOffset.ofHours(9))))),
+                misfit(
                         "it reads asset 'dated' with a mapping, but no partitions are declared",
                         step -> step.reads("dated", PartitionMapping.last(2))
                                 .produces(Asset.named("d").partitions(DAYS))));
@@ -135,7 +144,7 @@ class StepInputsTest extends OneSession {
         workflows.register(Workflow.define("mixed", Void.class, (w, _) -> {
             Out<Integer> day = w.task("day")
                     .produces(Asset.named("perDay")
-                            .partitions(Partitions.days(first, ZoneOffset.UTC).until(first)))
+                            .partitions(Partitions.days(first, ZoneOffset.UTC).until(first.plusDays(6))))
                     .run(() -> 1);
             return w.task("week")
                     .produces(Asset.named("perWeek")

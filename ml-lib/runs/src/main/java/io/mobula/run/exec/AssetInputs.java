@@ -168,9 +168,13 @@ final class AssetInputs {
         if (mapping.isWindow() && !(set.orElse(null) instanceof Periods))
             return Optional.of(failure("it reads a window of asset '" + asset
                     + "', which has no partitions by time. Remove the mapping, or make the asset first"));
+        boolean isDeclared = declared.reads().contains(asset);
+        if (isDeclared && set.orElse(null) instanceof Periods periods && mapping.readsBeyond(periods, partition))
+            return Optional.of(failure(
+                    "the partitions of asset '%s' (%s) reach beyond its own period, so their data would count twice. Read an asset with shorter periods in the same zone. Or choose the partitions with the mapping `last`, and filter the rows by their time"
+                            .formatted(asset, periods)));
         List<String> addresses = reader.mapped(asset, mapping, partition);
         boolean isOneToOne = Staleness.isOneToOne(addresses, partition);
-        boolean isDeclared = declared.reads().contains(asset);
         String passed = input.getValue();
         boolean isSeen;
         if (set.isEmpty() && !mapping.equals(InputMapping.BY_PATH)) isSeen = !passed.isEmpty() || !isDeclared;
@@ -189,7 +193,7 @@ final class AssetInputs {
         var byKey = new LinkedHashMap<String, String>();
         for (String address : addresses) {
             Optional<StoredVersion> current = reader.current(address);
-            if (current.isEmpty() && set.isPresent() && !isUpdate) return Optional.of(missing(address));
+            if (current.isEmpty() && set.isPresent() && !isUpdate) return Optional.of(missing(address, reader));
             if (current.isEmpty()) continue;
             String seen = isOneToOne && isSeen ? passed : current.get().version();
             Optional<Failure> refusal = isUpdate ? Optional.empty() : refusal(current.get(), seen);
@@ -219,7 +223,13 @@ final class AssetInputs {
                 .anyMatch(made -> made.version().equals(version));
     }
 
-    private Failure missing(String address) {
+    private Failure missing(String address, AssetReader reader) {
+        String asset = AssetAddress.asset(address);
+        if (reader.partitions(asset).orElse(null) instanceof Periods periods
+                && AssetAddress.key(address).flatMap(periods::find).isEmpty())
+            return failure(
+                    "it reads partition %s, but that asset has only the %s. Change where one of the two assets begins or ends, or accept fewer partitions with the mapping `last`"
+                            .formatted(AssetAddress.describe(address), periods));
         return failure("it reads partition " + AssetAddress.describe(address)
                 + ", which has no version. `mobula assets refresh` makes the inputs of an asset first");
     }

@@ -36,11 +36,20 @@ public record InputMapping(@Field(1) Kind kind, @Field(2) int count) {
         long from = input.indexAt(own.get().startMillis());
         long until = input.indexAt(own.get().endMillis() - 1) + 1;
         if (kind == Kind.PREVIOUS) return input.keys(from - count, from);
-        List<String> keys = input.keys(kind == Kind.LAST ? until - count : from, until);
-        // A period wholly outside the input must lack its partitions, and not be made from nothing.
-        return keys.isEmpty()
+        List<String> window = kind == Kind.LAST ? input.keys(until - count, until) : List.of();
+        // A period that reaches outside the input must lack those partitions, and not be made from the rest.
+        return window.isEmpty()
                 ? LongStream.range(from, until).mapToObj(input::key).toList()
-                : keys;
+                : window;
+    }
+
+    /** Whether the reader would get several periods, of which a part belongs to its neighbours. */
+    public boolean readsBeyond(Periods input, Optional<StoredPartition> reader) {
+        if (kind != Kind.MATCHING && kind != Kind.BY_PATH) return false;
+        return reader.flatMap(StoredPartition::span)
+                .filter(own -> input.indexAt(own.startMillis()) != input.indexAt(own.endMillis() - 1))
+                .filter(own -> !input.beginsAt(own.startMillis()) || !input.beginsAt(own.endMillis()))
+                .isPresent();
     }
 
     /** Whether the step reads the partition with its own name from an input by names. Otherwise it reads all. */

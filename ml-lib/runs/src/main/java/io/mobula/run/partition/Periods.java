@@ -50,6 +50,10 @@ public record Periods(
         };
     }
 
+    boolean beginsAt(long millis) {
+        return start(indexAt(millis)) == millis;
+    }
+
     public long midnight(LocalDate day) {
         return day.atStartOfDay(zone).toInstant().toEpochMilli();
     }

@@ -1,6 +1,8 @@
 package io.mobula.run.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.run.partition.InputMapping.Kind;
 import io.mobula.run.partition.Periods.Unit;
@@ -50,6 +52,18 @@ class InputMappingTest {
                         InputMapping.MATCHING,
                         from("2026-01-01", Unit.MONTHS, "UTC"),
                         from("2026-03-02", Unit.WEEKS, "UTC").find("2026-03-30")));
+    }
+
+    @Test
+    void onlyPeriodsThatMakeUpOrContainTheReadersOwnFitIt() {
+        Periods weeks = from("2026-03-02", Unit.WEEKS, "UTC");
+        Periods months = from("2026-01-01", Unit.MONTHS, "UTC");
+        assertFalse(InputMapping.MATCHING.readsBeyond(DAYS, weeks.find("2026-03-09")));
+        assertFalse(InputMapping.MATCHING.readsBeyond(months, DAYS.find("2026-03-31")));
+        assertTrue(InputMapping.MATCHING.readsBeyond(weeks, months.find("2026-04")));
+        assertTrue(InputMapping.MATCHING.readsBeyond(
+                DAYS, from("2026-03-01", Unit.DAYS, "Asia/Tokyo").find("2026-03-03")));
+        assertFalse(new InputMapping(Kind.LAST, 6).readsBeyond(weeks, months.find("2026-04")));
     }
 
     @Test
