@@ -53,7 +53,7 @@ final class FileBodies {
 
     /**
      * @param code the digest of the user's code, of the values that it captures and of the files that it declares
-     * @param cacheKey empty if the user's step has none
+     * @param cacheKey the key that the user's step would have in a cache
      */
     record Plan(String asset, Partitions.ByFile partitions, List<String> reads, String code, String cacheKey)
             implements StepBody {

@@ -118,7 +118,14 @@ record FileSteps(String path, Policy policy, TaskStep.Call call, Partitions.ByFi
                 scope,
                 step,
                 Policy.NONE.withAssets(assets),
-                user -> new TaskCode.Saved(body.apply(KeyDigests.of(scope, policy, user)), user.method(), List.of()),
+                user -> new TaskCode.Saved(
+                        body.apply(KeyDigests.of(
+                                scope,
+                                policy,
+                                user,
+                                policy.assets().produces().getFirst().name())),
+                        user.method(),
+                        List.of()),
                 false);
     }
 

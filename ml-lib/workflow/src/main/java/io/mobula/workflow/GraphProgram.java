@@ -9,6 +9,7 @@ import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
 import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.GraphExecution;
@@ -58,8 +59,8 @@ record GraphProgram(
     }
 
     @Override
-    public Map<String, List<ProducerFacts>> producers() {
-        return producing.byAsset();
+    public Map<String, List<ProducerFacts>> producers(Values values) {
+        return producing.byAsset(values);
     }
 
     @Override

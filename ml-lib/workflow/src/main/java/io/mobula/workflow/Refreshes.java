@@ -15,6 +15,7 @@ import io.mobula.run.asset.NewlyStale;
 import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.duty.Duties;
+import io.mobula.run.log.Values;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.record.DryStart;
@@ -94,7 +95,12 @@ public final class Refreshes {
         if (!refresh.request.assets().equals(List.of(workflow.name())))
             throw new IllegalArgumentException("The " + refresh + " must name workflow " + workflow.name());
         WorkflowProgram program = workflow.program();
-        var edit = new NewlyStale(workflow.name(), program.recipesWithFacts(), program.assetCode(), scheduledInputs);
+        var edit = new NewlyStale(
+                workflow.name(),
+                program.recipesWithFacts(
+                        new Values(client.storage(), workflow.owner().getClassLoader())),
+                program.assetCode(),
+                scheduledInputs);
         List<String> assets =
                 edit.recipes().all().stream().map(AssetRecipe::asset).toList();
         if (assets.isEmpty()) return new LinkedHashMap<>();

@@ -15,6 +15,7 @@ import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
 import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Value;
+import io.mobula.run.log.Values;
 import io.mobula.workflow.graph.SlicePlan;
 import java.io.Serializable;
 import java.util.List;
@@ -162,8 +163,8 @@ record RunOptions(
         }
 
         @Override
-        public Map<String, List<ProducerFacts>> producers() {
-            return steps.producers();
+        public Map<String, List<ProducerFacts>> producers(Values values) {
+            return steps.producers(values);
         }
 
         @Override

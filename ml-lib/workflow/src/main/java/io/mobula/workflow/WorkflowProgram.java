@@ -10,6 +10,7 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
 import io.mobula.run.log.ProjectDigests;
+import io.mobula.run.log.Values;
 import io.mobula.workflow.graph.SlicePlan;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
     }
 
     /** The facts of the steps that produce each asset. Empty for plain code. */
-    default Map<String, List<ProducerFacts>> producers() {
+    default Map<String, List<ProducerFacts>> producers(Values values) {
         return Map.of();
     }
 
@@ -71,8 +72,8 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
     }
 
     /** The recipes as a registration stores them. */
-    default RecipeStore.Recipes recipesWithFacts() {
-        Map<String, List<ProducerFacts>> producers = producers();
+    default RecipeStore.Recipes recipesWithFacts(Values values) {
+        Map<String, List<ProducerFacts>> producers = producers(values);
         List<AssetRecipe> all = recipes().stream()
                 .map(recipe -> recipe.withProducers(producers.getOrDefault(recipe.asset(), List.of())))
                 .toList();

@@ -148,7 +148,12 @@ public final class WorkflowVersions {
      */
     public List<String> staleAfter(Workflow<?, ?> workflow, Optional<List<String>> scheduledInputs) {
         WorkflowProgram program = workflow.program();
-        var stale = new NewlyStale(name, program.recipesWithFacts(), program.assetCode(), scheduledInputs);
+        var stale = new NewlyStale(
+                name,
+                program.recipesWithFacts(
+                        new Values(client.storage(), workflow.owner().getClassLoader())),
+                program.assetCode(),
+                scheduledInputs);
         var lines = new ArrayList<>(stale.lines(client.journal(), client.now()));
         if (program instanceof RunOptions.Program options)
             options.places()

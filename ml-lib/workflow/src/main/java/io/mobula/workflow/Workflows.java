@@ -241,7 +241,7 @@ public final class Workflows {
                         define(workflow, Optional.of(check)),
                         fingerprint,
                         contents.saveFiles(values),
-                        workflow.program().recipesWithFacts()));
+                        workflow.program().recipesWithFacts(values)));
     }
 
     /** The answer has the lines of {@code mobula plan}. */

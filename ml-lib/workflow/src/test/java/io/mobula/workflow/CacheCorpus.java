@@ -3,6 +3,7 @@ package io.mobula.workflow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.Mobula;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -43,15 +45,20 @@ final class CacheCorpus {
                 %s
                 static final Workflow<Object, String> FLOW = Workflow.define("PKG", Object.class, (w, in) -> {
                     %s
-                    return w.task("step").cache(Cache.forTime(java.time.Duration.ofDays(1)))%s.retry(Retry.none())
+                    return w.task("step")%s%s.retry(Retry.none())
                             .run(() -> String.valueOf(%s));
                 });
-                public static Run<String> main(Mobula mobula) throws Exception {
+                public static Run<String> main(Mobula mobula, Predicate<Workflow<?, ?>> starts) throws Exception {
                     %s
-                    return Workflows.on(mobula).start(FLOW, %s);
+                    return starts.test(FLOW) ? Workflows.on(mobula).start(FLOW, %s) : null;
                 }
             }
             """;
+
+    /** The options of the step. Its asset has the name of its workflow. */
+    static final String CACHED = ".cache(Cache.forTime(java.time.Duration.ofDays(1)))";
+
+    static final String PRODUCING = ".produces(\"PKG\")";
 
     /** Code that the step does not use. It has lambdas and classes, whose numbers shift those of the others. */
     private static final String UNRELATED = """
@@ -99,7 +106,7 @@ final class CacheCorpus {
         return cases;
     }
 
-    private static String source(Version version, Path data) {
+    private static String source(Version version, String options, Path data) {
         Map<String, String> parts = version.of.parts;
         String body = parts.get("body");
         return PROGRAM.formatted(
@@ -107,6 +114,7 @@ final class CacheCorpus {
                 data,
                 parts.getOrDefault("members", ""),
                 parts.getOrDefault("wire", ""),
+                options,
                 parts.containsKey("data") ? ".readsFile(Path.of(DATA))" : "",
                 ROUTES.get(version.route).formatted(body.startsWith("{") ? body : "{ return " + body + "; }"),
                 parts.getOrDefault("before", ""),
@@ -114,14 +122,14 @@ final class CacheCorpus {
     }
 
     /** Compiles all versions in one call of the compiler, and returns the class path of each. */
-    static List<URL[]> build(List<Version> versions, Path folder, Path data) throws IOException {
+    static List<URL[]> build(List<Version> versions, String options, Path folder, Path data) throws IOException {
         Path classes = folder.resolve("classes");
         var arguments = new ArrayList<>(List.of("-proc:none", "-nowarn", "-d", classes.toString()));
         arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
         for (Version version : versions) {
             Case of = version.of;
             Path sources = folder.resolve("source" + of.number);
-            arguments.add(write(sources.resolve("Main.java"), of.fill(source(version, data), version.value)));
+            arguments.add(write(sources.resolve("Main.java"), of.fill(source(version, options, data), version.value)));
             String library = "package LIB; public class Lib { " + of.parts.getOrDefault("library", "") + " }";
             arguments.add(write(sources.resolve("Lib.java"), of.fill(library, version.value)));
         }
@@ -143,6 +151,14 @@ final class CacheCorpus {
             });
         }
         return classPaths;
+    }
+
+    /** Calls a built program. It starts its workflow only if the predicate says so, and else returns null. */
+    static Run<?> call(Case of, ClassLoader program, Mobula mobula, Predicate<Workflow<?, ?>> starts)
+            throws ReflectiveOperationException {
+        return (Run<?>) program.loadClass(of.packageName() + ".Main")
+                .getMethod("main", Mobula.class, Predicate.class)
+                .invoke(null, mobula, starts);
     }
 
     private static Path take(Path classes, String topPackage) throws IOException {

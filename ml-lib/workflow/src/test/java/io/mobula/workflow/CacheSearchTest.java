@@ -85,7 +85,7 @@ class CacheSearchTest {
 
     private List<Outcome> run(List<Version> versions, Path build, Mobula mobula) throws Exception {
         Path data = folder.resolve("data.txt");
-        List<URL[]> classPaths = CacheCorpus.build(versions, build, data);
+        List<URL[]> classPaths = CacheCorpus.build(versions, CacheCorpus.CACHED, build, data);
         var outcomes = new ArrayList<Outcome>();
         for (int i = 0; i < versions.size(); i++) {
             Case of = versions.get(i).of();
@@ -95,8 +95,7 @@ class CacheSearchTest {
                             of.parts().getOrDefault("data", of.parts().getOrDefault("undeclared", "")),
                             versions.get(i).value()));
             try (var loader = new URLClassLoader(classPaths.get(i), getClass().getClassLoader())) {
-                Class<?> main = loader.loadClass(of.packageName() + ".Main");
-                var run = (Run<?>) main.getMethod("main", Mobula.class).invoke(null, mobula);
+                Run<?> run = CacheCorpus.call(of, loader, mobula, _ -> true);
                 Object result = run.result(Duration.ofSeconds(60));
                 outcomes.add(new Outcome(
                         result,

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FileStepsTest {
     private static final Queue<String> RAN = new ConcurrentLinkedQueue<>();
-    private static final AtomicBoolean IS_BROKEN = new AtomicBoolean();
+    private static String suffix = "";
+
+    @TempDir
+    private static Path marks;
 
     private Mobula mobula;
     private Assets assets;
@@ -55,12 +58,12 @@ class FileStepsTest {
     private static void write(String contents) throws IOException {
         StepFiles files = StepFiles.current();
         RAN.add(files.key());
-        if (files.key().equals("flaky") && IS_BROKEN.get()) throw new IOException("not now");
+        if (files.key().equals("flaky") && Files.exists(marks.resolve("broken"))) throw new IOException("not now");
         try (var paths = Files.walk(files.in())) {
             for (Path input : paths.filter(Files::isRegularFile).toList()) {
                 Path target = files.out().resolve(Files.readString(input));
                 Files.createDirectories(target.getParent());
-                Files.writeString(target, contents);
+                Files.writeString(target, contents + suffix);
             }
         }
     }
@@ -120,9 +123,9 @@ class FileStepsTest {
     @Test
     void eachFileHasItsOwnState() throws IOException {
         commit("states", "changed=C", "deleted=D", "flaky=F", "same=S");
-        IS_BROKEN.set(true);
+        Files.createFile(marks.resolve("broken"));
         assertFails("1 of 4 have failed", workflow("states", "/*"));
-        IS_BROKEN.set(false);
+        Files.delete(marks.resolve("broken"));
         commit("states", "changed=C2", "deleted", "new=N");
         assertEquals(
                 List.of("changed STALE", "deleted STALE", "flaky BLOCKED", "new MISSING", "same FRESH"),
@@ -153,7 +156,7 @@ class FileStepsTest {
     void aFailedFileKeepsTheOthersAndIsRepeatedAlone() throws IOException {
         var workflow = workflow("failing", "/*");
         commit("failing", "flaky=F", "good=G");
-        IS_BROKEN.set(true);
+        Files.createFile(marks.resolve("broken"));
         Run<Void> first = Workflows.on(mobula).start(workflow, "x");
         String message = assertThrows(WorkflowException.class, first::result).getMessage();
         assertTrue(message.contains("1 of 2 have failed") && message.contains("not now"), message);
@@ -162,7 +165,7 @@ class FileStepsTest {
                 AssetStatus.State.BLOCKED,
                 assets.find("failing.out").orElseThrow().state());
 
-        IS_BROKEN.set(false);
+        Files.delete(marks.resolve("broken"));
         assertEquals(List.of("flaky"), run(workflow, "x"));
         RAN.clear();
         first.retry();
@@ -172,6 +175,25 @@ class FileStepsTest {
         assertEquals(
                 AssetStatus.State.FRESH,
                 assets.find("failing.out").orElseThrow().state());
+    }
+
+    @Test
+    void aChangedStaticFieldOrEarlierStepRepeatsAllFiles() throws IOException {
+        IntFunction<Workflow<String, Void>> staging = rate -> Workflow.define("staged", String.class, (w, contents) -> {
+            var stage = w.task("stage", () -> rate);
+            return w.task("each").after(stage).produces(output("staged", "/*")).run(() -> write(contents.get()));
+        });
+        commit("staged", "a=A");
+        assertEquals(List.of("a"), run(staging.apply(1), "x"));
+        assertEquals(List.of(), run(staging.apply(1), "x"));
+        assertEquals(List.of("a"), run(staging.apply(2), "x"));
+        suffix = "!";
+        try {
+            assertEquals(List.of("a"), run(staging.apply(2), "x"));
+            assertEquals(Map.of("A", "x!"), contents("staged.out"));
+        } finally {
+            suffix = "";
+        }
     }
 
     @Test

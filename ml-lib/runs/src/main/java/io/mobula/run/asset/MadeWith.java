@@ -1,5 +1,6 @@
 package io.mobula.run.asset;
 
+import io.mobula.run.cache.KeyFacts;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import io.mobula.run.record.Field;
@@ -17,12 +18,14 @@ import java.util.stream.Collectors;
  * @param inputs the values of the inputs that have reached the step
  * @param chosenInputs the names of those facts of the inputs that came neither from a default nor from a schedule
  * @param reached see {@link ProducerFacts#reached}
+ * @param used see {@link ProducerFacts#used}
  */
 public record MadeWith(
         @Field(1) StoredFingerprint fixed,
         @Field(2) StoredFingerprint inputs,
         @Field(3) List<String> chosenInputs,
-        @Field(4) Optional<StoredFingerprint> reached) {
+        @Field(4) Optional<StoredFingerprint> reached,
+        @Field(5) Optional<StoredFingerprint> used) {
     /**
      * The input with which a workflow would run now.
      *
@@ -44,12 +47,13 @@ public record MadeWith(
                         .filter(fact -> !unchosen.contains(fact))
                         .map(Fact::name)
                         .toList(),
-                facts.reached());
+                facts.reached(),
+                facts.used());
     }
 
     /** For work whose reads are unknown, so that all files of its projects must count. */
     public MadeWith inEarlierForm() {
-        return new MadeWith(fixed, inputs, chosenInputs, Optional.empty());
+        return new MadeWith(fixed, inputs, chosenInputs, Optional.empty(), used);
     }
 
     /** Whether both have the facts that replace all earlier hashes. */
@@ -65,7 +69,7 @@ public record MadeWith(
                         given -> changedInputs(given, wanted).size()))
                 .orElse(StoredFingerprint.EMPTY);
         for (Fact fact : inputs.facts()) if (chosenInputs.contains(fact.name())) values = values.with(fact);
-        return new MadeWith(now.fixed(), values, chosenInputs, reached.flatMap(_ -> now.reached()));
+        return new MadeWith(now.fixed(), values, chosenInputs, reached.flatMap(_ -> now.reached()), now.used());
     }
 
     /** One phrase for each fact that a new run would have otherwise, in the words of a plan. */
@@ -74,6 +78,8 @@ public record MadeWith(
         StoredFingerprint before = hasPresentForm(now) ? reached.orElseThrow() : fixed;
         StoredFingerprint after = hasPresentForm(now) ? now.reached().orElseThrow() : now.fixed();
         if (!before.equals(after)) all.addAll(named(after, now.step()).differencesFrom(named(before, now.step())));
+        else if (used.isPresent() && now.used().isPresent())
+            all.addAll(KeyFacts.differences(named(now.used().get(), now.step()), named(used.get(), now.step())));
         wanted.jsons.stream()
                 .map(json -> changedInputs(now.inputsOf(json), wanted))
                 .min(Comparator.comparingInt(List::size))

@@ -1,6 +1,7 @@
 package io.mobula.run.asset;
 
 import io.mobula.json.JsonRules;
+import io.mobula.run.cache.UsedFacts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
@@ -21,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * @param inputs the parts of the run's input that reach the step
  * @param reached decides in place of the fixed facts, which have each project as a whole. They remain for the versions
  *     of release {@code bab90e384}, and for a step that runs for each file
+ * @param used the {@link UsedFacts} of these steps
  */
 public record ProducerFacts(
         @Field(1) String step,
         @Field(2) StoredFingerprint fixed,
         @Field(3) List<Input> inputs,
-        @Field(4) Optional<StoredFingerprint> reached) {
+        @Field(4) Optional<StoredFingerprint> reached,
+        @Field(5) Optional<StoredFingerprint> used) {
     private static final JsonRules JSON = JsonRules.ofRuns();
 
     /**
@@ -69,13 +72,23 @@ public record ProducerFacts(
                 StepPaths.child(outer.step, step),
                 join(fixed, outer.fixed),
                 outer.inputs,
-                reached.flatMap(own -> outer.reached.map(around -> join(own, around))));
+                reached.flatMap(own -> outer.reached.map(around -> join(own, around))),
+                used.flatMap(own -> outer.used.map(around -> nest(own.facts(), around))));
+    }
+
+    public ProducerFacts withUsed(Optional<StoredFingerprint> facts) {
+        return new ProducerFacts(step, fixed, inputs, reached, facts);
     }
 
     private StoredFingerprint join(StoredFingerprint own, StoredFingerprint outer) {
         var all = new ArrayList<>(own.facts());
         for (Input input : inputs)
             input.defaultDigest.ifPresent(digest -> all.add(new Fact("", "default of " + input.title(), true, digest)));
+        return nest(all, outer);
+    }
+
+    private static StoredFingerprint nest(List<Fact> own, StoredFingerprint outer) {
+        var all = new ArrayList<>(own);
         for (Fact fact : outer.facts())
             all.add(new Fact(
                     fact.step().isEmpty() ? ".." : "../" + fact.step(), fact.name(), fact.isCode(), fact.text()));

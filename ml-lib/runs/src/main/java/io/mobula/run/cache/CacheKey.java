@@ -2,8 +2,6 @@ package io.mobula.run.cache;
 
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.UsedCode;
-import io.mobula.api.spi.UsedCode.Extent;
-import io.mobula.api.spi.UsedCode.StaticField;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
@@ -13,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,11 +31,10 @@ public final class CacheKey {
     private final Call call;
     private final Values values;
     private final Contents contents = new Contents();
-    private final Map<StaticField, StaticValues.Digest> statics = new LinkedHashMap<>();
     private final HashInput hash = new HashInput();
+    private final ReachedProgram program;
     private final UsedCode code;
     private final String files;
-    private final ProgramFiles programFiles;
     private final List<String> arguments = new ArrayList<>();
     private final Map<String, String> properties = new TreeMap<>();
     private final String zone;
@@ -51,33 +47,13 @@ public final class CacheKey {
         this.values = values;
         for (Value argument : call.arguments) arguments.add(digests.add(argument, values, contents));
         arguments.forEach(hash::text);
-        // The values of static fields and the names in resources lead to more code, which may read more of them.
-        UsedCode.Roots roots;
-        UsedCode.Roots next = contents.roots(call.body);
-        UsedCode used = null;
-        ProgramFiles read = null;
-        do {
-            roots = next;
-            UsedCode before = used;
-            used = UsedCode.of(roots, values.classes());
-            for (StaticField field : used.statics())
-                if (!statics.containsKey(field)) statics.put(field, StaticValues.digest(field, used, values, contents));
-            if (read == null || !used.equals(before) || contents.isPartial) read = readFiles(used);
-            contents.addTexts(read.classNames);
-            if (!statics.isEmpty() || !read.classNames.isEmpty()) next = contents.roots(call.body);
-        } while (!roots.equals(next));
-        if (used.extent() == Extent.UNKNOWN) throw new IOException("the class files of its code cannot be read");
-        code = used;
-        files = read.hash();
-        programFiles = read;
+        program = ReachedProgram.of(call.body, contents, call.files, values);
+        code = program.code();
+        files = program.files().hash();
         zone = ZoneId.systemDefault().getId();
         locale = Locale.getDefault() + " " + Locale.getDefault(Locale.Category.FORMAT);
-        hash.number(code.hash()).text(files).list(statics.values(), (out, value) -> out.text(value.text()));
+        program.addTo(hash);
         addSettings();
-    }
-
-    private ProgramFiles readFiles(UsedCode used) throws IOException {
-        return ProgramFiles.read(used, contents.isPartial ? Extent.PROGRAM : used.extent(), call.files, values);
     }
 
     private void addSettings() {
@@ -99,12 +75,8 @@ public final class CacheKey {
 
     /** Names the parts of this key. A hit does not need them. */
     public void addTo(KeyFacts facts, String nameOfCode) {
-        facts.add(nameOfCode, Long.toString(code.hash()));
+        program.addTo(facts, nameOfCode);
         facts.addEach("its Python project", path -> "the file " + path, contents.projectFiles);
-        programFiles.addTo(facts);
-        var fields = new TreeMap<String, String>();
-        statics.forEach((field, value) -> fields.put(field.holder() + "." + field.name(), value.text()));
-        facts.addEach("a static field", name -> "the static field " + name, fields);
         var variables = new ArrayList<>(code.variables());
         variables.addAll(contents.variables);
         facts.addEach(
@@ -154,7 +126,9 @@ public final class CacheKey {
     /** Whether the files in the key are still as they were. If not, it is unknown which version the body has read. */
     public boolean hasSameFiles() {
         try {
-            return readFiles(code).hash().equals(files);
+            return ProgramFiles.read(code, contents.extentWith(code), call.files, values)
+                    .hash()
+                    .equals(files);
         } catch (IOException | UncheckedIOException gone) {
             return false;
         }
@@ -163,7 +137,7 @@ public final class CacheKey {
     /** The limits of this key, each as the rest of a sentence about its step. */
     public List<String> warnings() {
         var warnings = new ArrayList<String>();
-        statics.forEach((field, value) -> {
+        program.statics().forEach((field, value) -> {
             if (value.isLocal())
                 warnings.add("reuses results only within one process, because the static field " + field.holder() + "."
                         + field.name()

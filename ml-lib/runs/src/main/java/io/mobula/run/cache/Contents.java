@@ -54,8 +54,17 @@ final class Contents {
         if (digest.classes().stream().map(Class::getName).anyMatch(COMMANDS::contains)) addVariables(value, values);
         found.digest(values).ifPresent(orders::add);
         for (Class<?> type : digest.classes()) objects.add(type.getName());
-        for (Body lambda : digest.lambdas()) lambdas.put(lambda.code(), CodeHash.ofOwnCode(lambda));
+        digest.lambdas().forEach(this::addCode);
         return digest.sha256();
+    }
+
+    void addCode(Body body) {
+        lambdas.put(body.code(), CodeHash.ofOwnCode(body));
+    }
+
+    /** How much of the program counts for this code with these values. */
+    UsedCode.Extent extentWith(UsedCode code) {
+        return isPartial ? UsedCode.Extent.PROGRAM : code.extent();
     }
 
     private void addVariables(@Nullable Object command, Values values) {

@@ -66,11 +66,15 @@ public final class KeyFacts {
     public String explainMiss(StoredFingerprint last, List<String> keys) {
         for (String key : keys)
             if (last.only(named(KEY)).equals(StoredFingerprint.ofDigests(Map.of(KEY, key)))) return StepCache.EXPIRED;
-        StoredFingerprint now = fingerprint(keys.getFirst());
+        return StoredFingerprint.sentence(differences(fingerprint(keys.getFirst()), last));
+    }
+
+    /** One phrase for each of the most exact facts in which two results of {@link #fingerprint} differ. */
+    public static List<String> differences(StoredFingerprint now, StoredFingerprint last) {
         List<String> phrases = exact(now, last).differencesFrom(exact(last, now));
         for (String name : COARSE)
             if (phrases.isEmpty()) phrases = now.only(named(name)).differencesFrom(last.only(named(name)));
-        return StoredFingerprint.sentence(phrases);
+        return phrases;
     }
 
     /** Also leaves out the facts that only have another name, because the name of a variable is not in the key. */

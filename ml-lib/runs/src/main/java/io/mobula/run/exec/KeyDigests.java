@@ -7,20 +7,22 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The key of a task's cache as it is now, for a step that reuses earlier outputs by itself. Both digests are empty if the
- * task has neither a cache nor declared files, and match no others if a part of the key cannot be read.
+ * The key of a task's cache as it is now, for a step that reuses earlier outputs by itself. Both digests match no
+ * others if a part of the key cannot be read.
  *
+ * @param whole also covers the steps without assets before the task
  * @param declared covers the files and the texts of the key. Unlike static fields, no attempt changes them
  */
 public record KeyDigests(String whole, String declared) {
-    public static KeyDigests of(Scope scope, Policy policy, TaskCode.Saved code) {
+    public static KeyDigests of(Scope scope, Policy policy, TaskCode.Saved code, String asset) {
         TaskOptions options = policy.tasks().inScopeWith(scope.options);
-        if (options.cache().isEmpty() && options.files().isEmpty()) return new KeyDigests("", "");
         try {
             var call = new CacheKey.Call(code.method(), code.arguments(), options.files());
             var key = new CacheKey(call, scope.values(), scope.run.argumentDigests);
             List<String> texts = options.cache().map(TaskOptions.Caching::keys).orElse(List.of());
-            return new KeyDigests(digest(key.hashes().getFirst(), texts), digest(key.filesHash(), texts));
+            return new KeyDigests(
+                    digest(key.hashes().getFirst() + scope.run.assets.earlierWork(scope, asset), texts),
+                    digest(key.filesHash(), texts));
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
             String unique = UUID.randomUUID().toString(); // the task's own cache reports the cause
             return new KeyDigests(unique, unique);

@@ -116,6 +116,11 @@ public final class LiveRun {
         commandsRead = commands.all().size();
     }
 
+    /** The registered version whose code the run executes. */
+    Optional<Integer> version() {
+        return definition.version();
+    }
+
     private void inherit(StepHistory step) {
         if (trace.isPresent()) trace.get().inherit(step);
         if (step.isOpen() && step.kind().runsOnHost()) attempts.add(attempt(step));

@@ -3,12 +3,16 @@ package io.mobula.run.exec;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.MadeWith;
 import io.mobula.run.asset.Producer;
+import io.mobula.run.asset.ProducerFacts;
+import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.asset.ScheduledInputs;
 import io.mobula.run.asset.WantedFacts;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.Registration;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StepReads;
+import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.record.RecordJournal;
 import java.util.List;
@@ -85,11 +89,41 @@ final class RunAssets {
                 .withReads(used);
     }
 
+    /** A hash of the steps without assets before the step of this scope, and of the inputs that reach them. */
+    String earlierWork(Scope scope, String asset) {
+        return madeWith(scope, asset)
+                .map(facts -> facts.fixed().only(fact -> !fact.step().isEmpty()).hash()
+                        + facts.inputs().hash())
+                .orElse("");
+    }
+
     private Optional<MadeWith> madeWith(Scope scope, String asset) {
         return scope.producer.facts(asset).map(facts -> {
             RunInput given = facts.inputs().isEmpty() ? new RunInput(ScheduledInputs.NONE, List.of()) : input(scope);
-            return MadeWith.of(facts, given.json, given.usual);
+            return MadeWith.of(asRegistered(scope, asset, facts), given.json, given.usual);
         });
+    }
+
+    /**
+     * A run of the registered code takes the registration's view of its libraries and static fields. They may look
+     * different in each process, and then no refresh could make the asset fresh.
+     */
+    private ProducerFacts asRegistered(Scope scope, String asset, ProducerFacts facts) {
+        if (facts.used().orElse(StoredFingerprint.EMPTY).facts().isEmpty()) return facts;
+        String workflow = scope.run.identity.workflow();
+        Optional<Integer> current = Registration.current(store.journal(), workflow)
+                .value()
+                .flatMap(Registration::version)
+                .map(Registration.Version::number);
+        if (current.isEmpty() || !current.equals(scope.run.version())) return facts;
+        return new RecipeStore(store.journal())
+                .of(workflow).stream()
+                        .filter(recipe -> recipe.asset().equals(asset))
+                        .flatMap(recipe -> recipe.producers().stream())
+                        .filter(registered -> registered.step().equals(facts.step()))
+                        .map(registered -> facts.withUsed(registered.used()))
+                        .findFirst()
+                        .orElse(facts);
     }
 
     private RunInput input(Scope scope) {

@@ -101,13 +101,18 @@ public final class ValueText {
                 parts(record).entrySet().stream()
                         .map(part -> part.getKey() + " " + of(part.getValue()))
                         .collect(Collectors.joining(", ", record.getClass().getSimpleName() + "(", ")"));
-            case Serializable function when Body.isBody(function) -> describe(Body.of(function));
+            case Serializable function when hasCode(function) -> of(Body.of(function));
             case Object array
             when array.getClass().isArray() ->
                 list(IntStream.range(0, Array.getLength(array)).mapToObj(i -> of(Array.get(array, i))));
             default ->
                 value.getClass().isHidden() ? "a function" : value.getClass().getName();
         };
+    }
+
+    /** A function that the JDK has made, such as a comparator, has no code of its own. */
+    private static boolean hasCode(Serializable function) {
+        return Body.isBody(function) && function.getClass().getClassLoader() != null;
     }
 
     private String entry(Map.Entry<?, ?> entry) {
