@@ -10,7 +10,7 @@ import pytest
 from remote_tools import CLUSTER, LIMIT_SECONDS
 
 import mobula
-from mobula._values import moved_paths
+from mobula._values import moved_paths, pickles
 
 MAIN = """
 import atexit, os, sqlite3, sys, time
@@ -456,6 +456,16 @@ def test_the_work_of_an_upload_reads_its_large_files(run):
     """
     ended = run({"scripts/main.py": script, "scripts/data/big": "", "scripts/.mobulaignore": "!/data/"}, "")
     assert ended.stdout == "70 70\n", ended.stderr
+
+
+def test_a_path_in_the_result_of_a_step_or_a_rank_is_that_of_whoever_reads_it(monkeypatch):
+    monkeypatch.setattr(moved_paths, "_folders", ("/shop", "/cache/1/files"))
+    result = memoryview(b"".join(pickles.Pickle({"table": Path("/cache/1/files/out.csv")}).pieces()))
+    monkeypatch.setattr(moved_paths, "_folders", None)
+    assert pickles.load(result) == {"table": Path("/shop/out.csv")}
+    passed_on = memoryview(b"".join(pickles.Pickle(pickles.load(result)).pieces()))
+    monkeypatch.setattr(moved_paths, "_folders", ("/shop", "/cache/2/files"))
+    assert pickles.load(passed_on) == {"table": Path("/cache/2/files/out.csv")}
 
 
 def test_only_paths_into_the_folder_change_in_a_worker_and_they_change_back(monkeypatch):

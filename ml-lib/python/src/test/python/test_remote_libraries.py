@@ -145,7 +145,14 @@ def test_a_checkpoint_can_be_a_folder(tmp_path):
         Path("out/weights").write_text("7")
         return {"score": 1, "checkpoint": Path("out")}
 
-    copy = mobula.copy_checkpoint(once("folder", fit).best.checkpoint, tmp_path / "copy")
+    class Model:
+        def __init__(self, folder):
+            self.folder = folder
+
+    search = once("folder", fit)
+    with pytest.raises(TypeError, match="copy_checkpoint"):
+        deploy("folder", Model, model=search)
+    copy = mobula.copy_checkpoint(search.best.checkpoint, tmp_path / "copy")
     assert (copy / "weights").read_text() == "7"
 
 
@@ -190,6 +197,17 @@ def test_the_files_of_a_trial_stay_with_it_when_it_gets_another_number(tmp_path)
         search = sweep("files", fit, space={"n": {"choice": choices}}, search="grid", if_changed="repeat")
         copied = search.copy_files(tmp_path / str(len(choices)))
         assert [file.read_text() for file in copied] == [str(one.config["n"]) for one in search.trials]
+
+
+def test_ranks_whose_checkpoints_differ_fail_in_a_training_run_and_in_a_trial():
+    def loop(worker):
+        worker.report(score=1, checkpoint="the same")
+        worker.report(score=1, checkpoint=worker.rank)
+
+    with pytest.raises(mobula.MobulaError, match="rank 1 has reported another checkpoint than rank 0"):
+        mobula.train("shards", loop, workers=2, cpus=0.5)
+    with pytest.raises(mobula.MobulaError, match="rank 1 has reported another checkpoint than rank 0"):
+        once("shards", lambda _, trial: loop(trial), workers=2, cpus=0.5)
 
 
 def test_a_rank_uses_refs_and_tasks():

@@ -41,13 +41,23 @@ class Worker:
     def report(self, *, checkpoint: object = None, **metrics: object) -> None:
         """Reports the metrics of a step, and waits until all ranks have done so.
 
-        The checkpoint is any value that pickle takes. That of rank 0 is saved before this method returns.
+        The checkpoint is any value that pickle takes. That of rank 0 is saved before this method returns, and
+        stands for all ranks. So the others pass the same state, or none.
         """
         from mobula._protocol.caller import ask
+        from mobula._values import rank_states
         from mobula._values.metrics import plain_metrics
         from mobula._values.values import pickled
 
-        ask("report", plain_metrics(metrics), *([] if checkpoint is None else [pickled(checkpoint)]))
+        if isinstance(checkpoint, os.PathLike):
+            raise TypeError(
+                f"A rank cannot save a folder or a file as its checkpoint, only the name {checkpoint}. Pass the state"
+                " itself. If the files stay in a folder that all nodes share, pass str(path)"
+            )
+        state: list[object] = [] if checkpoint is None else [pickled(checkpoint)]
+        if state and self.size > 1:
+            state.append(rank_states.checksum(checkpoint))
+        ask("report", plain_metrics(metrics), *state)
         self.iteration += 1
 
 

@@ -12,6 +12,7 @@ from typing import Any, SupportsFloat
 from mobula._protocol import connection
 from mobula._protocol.caller import ask
 from mobula._suggestions import Suggestions
+from mobula._values import models, rank_states
 from mobula._values.metrics import plain_metrics
 from mobula._values.values import pickled
 
@@ -122,6 +123,8 @@ class Trial(Suggestions):
                 if plain_metrics({twice: merged[twice]}) != plain_metrics({twice: part[twice]}):
                     raise ValueError(f"The report has the metric {twice!r} twice")
             merged.update(part)
+        if self.size > 1 and checkpoint is not None and not isinstance(checkpoint, os.PathLike):
+            ask("checksum", rank_states.checksum(checkpoint))
         state = [] if checkpoint is None or self.rank > 0 else [_saved(checkpoint)]
         self._stop_reason = ask(kind, plain_metrics(merged), *state)
         self._iteration += 1
@@ -148,8 +151,8 @@ def copy_checkpoint(checkpoint: Mapping[str, Any], folder: str | os.PathLike[str
     return Path(connection.active.ask("copy_checkpoint", *address, os.path.abspath(folder)))
 
 
-def _address_of(checkpoint: object) -> tuple[str, int, str]:
-    if not isinstance(checkpoint, Mapping) or checkpoint.keys() != {"sweep", "trial", "hash", "parts", "bytes"}:
+def _address_of(checkpoint: Any) -> tuple[str, int, str]:
+    if not models.is_folder_address(checkpoint):
         raise TypeError(f"The checkpoint is no folder, but a {type(checkpoint).__name__}. Use it as it is")
     return checkpoint["sweep"], checkpoint["trial"], checkpoint["hash"]
 

@@ -19,7 +19,7 @@ from mobula._protocol.messages import Held
 from mobula._remote.code import Constant
 from mobula._remote.options import text
 from mobula._remote.program import current
-from mobula._values import pickles
+from mobula._values import models, pickles
 
 _POLL_SECONDS = 1
 
@@ -64,6 +64,7 @@ def _model_object(name: str, model: object) -> object:
         model = model.checkpoint
     if model is None:
         raise ValueError(f"The model of {name} is None. Let the trials or the ranks report a checkpoint")
+    models.refuse_folder_address(model)
     return model
 
 

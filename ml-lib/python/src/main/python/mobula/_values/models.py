@@ -2,6 +2,7 @@
 
 import mmap
 import os
+from collections.abc import Mapping
 
 from mobula._values import pickles
 
@@ -14,4 +15,19 @@ def load(path: str) -> object:
     if os.path.basename(path) != FILE:
         return path
     with open(path, "rb") as file:
-        return pickles.load(memoryview(mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_COPY)))
+        model = pickles.load(memoryview(mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_COPY)))
+    refuse_folder_address(model)
+    return model
+
+
+def is_folder_address(checkpoint: object) -> bool:
+    """Whether it only names a folder that a sweep keeps. `FolderAddress` writes it in Java."""
+    return isinstance(checkpoint, Mapping) and checkpoint.keys() == {"sweep", "trial", "hash", "parts", "bytes"}
+
+
+def refuse_folder_address(model: object) -> None:
+    if is_folder_address(model):
+        raise TypeError(
+            "The model is a checkpoint folder that expires with its sweep. Fetch it with copy_checkpoint, and give"
+            " the deployment the path of the copy"
+        )

@@ -36,6 +36,11 @@ def there(text: str) -> str:
     return text if _folders is None else text.replace(_folders[1], _folders[0])
 
 
+def reduce_path(path: os.PathLike[str]) -> tuple[type, tuple[str]]:
+    """Pickles a path as one text. Before Python 3.13, `pathlib` writes its parts, in which no folder can be found."""
+    return type(path), (os.fspath(path),)
+
+
 def is_outside_copy(path: str) -> bool:
     """Whether the path names a file of this node, although the program's folder is on another machine."""
     return _folders is not None and os.path.isabs(path) and not f"{there(path)}/".startswith(f"{_folders[0]}/")

@@ -10,6 +10,7 @@ import copyreg
 import ctypes
 import importlib.util
 import io
+import pathlib
 import pickle
 import struct
 import sys
@@ -67,8 +68,11 @@ class Pickle:
         self._flags = 0
         stream = io.BytesIO()
         pickler = pickler_class(stream, 5, buffer_callback=self.arrays.append)
-        if is_standard and "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
-            pickler.dispatch_table = {**copyreg.dispatch_table, sys.modules["torch"].Tensor: self._reduce_tensor}
+        if is_standard:
+            reducers: dict[type, Any] = {**copyreg.dispatch_table, pathlib.PosixPath: moved_paths.reduce_path}
+            if "torch" in sys.modules:  # PyTorch would copy a tensor into the pickle
+                reducers[sys.modules["torch"].Tensor] = self._reduce_tensor
+            pickler.dispatch_table = reducers
         pickler.dump(self.value)
         self.stream = moved_paths.leaving(stream.getvalue())
         return pickler
@@ -130,18 +134,36 @@ def load(view: memoryview) -> Any:
     _, count, _ = _HEAD_OF_ONE_PART.unpack_from(view)
     try:
         if count == 1:
-            return pickle.loads(moved_paths.arriving(view[_ALIGNMENT:]))
+            return _loads(moved_paths.arriving(view[_ALIGNMENT:]), [])
         at, parts = 8 * (count + 2), []
         for size in struct.unpack_from(f"<{count}q", view, 16):
             at += -at % _ALIGNMENT
             parts.append(view[at : at + size])
             at += size
-        return pickle.loads(moved_paths.arriving(parts[0]), buffers=parts[1:])
+        return _loads(moved_paths.arriving(parts[0]), parts[1:])
     except AttributeError as missing:
         if MAIN not in str(missing):  # pickle names the module in no field
             raise
         remedy = "A value needs this code. Run the cell that defines it, and name it in the code that you upload"
         raise AttributeError(f"{missing}. {remedy}") from None
+
+
+def _loads(stream: memoryview | bytes, arrays: list[memoryview]) -> Any:
+    try:
+        return pickle.loads(stream, buffers=arrays)
+    except RuntimeError:  # PyTorch refuses a tensor of a device that this process lacks
+        if "torch" not in sys.modules:
+            raise
+    return _CpuUnpickler(io.BytesIO(stream), buffers=arrays).load()
+
+
+class _CpuUnpickler(pickle.Unpickler):
+    """Loads all tensors onto the CPU."""
+
+    def find_class(self, module: str, name: str) -> Any:
+        if (module, name) != ("torch.storage", "_load_from_bytes"):
+            return super().find_class(module, name)
+        return lambda saved: sys.modules["torch"].load(io.BytesIO(saved), map_location="cpu", weights_only=False)
 
 
 @released_as("mobula._worker.pickles:load_tensor")

@@ -18,6 +18,7 @@ import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Token;
 import io.mobula.train.core.Failure;
 import io.mobula.train.core.TrainEvent;
+import io.mobula.train.group.ComparedState;
 import io.mobula.train.group.GroupRoom;
 import io.mobula.train.group.GroupRoom.MissingNodes;
 import io.mobula.train.group.Hosts;
@@ -32,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -259,8 +261,26 @@ final class Attempt<R extends @Nullable Object> {
 
     private void reported(RankReport report) {
         reports.put(report.rank(), report);
+        Optional<Integer> differing = rankWithOtherState();
+        if (differing.isPresent()) {
+            events.accept(new TrainEvent.WorkerFailed(
+                    number, report.rank(), Failure.programError(ComparedState.loss(differing.get()))));
+            return;
+        }
         var content = report.value().isPresent() ? TrainEvent.Content.CHECKPOINT : TrainEvent.Content.METRICS;
         events.accept(new TrainEvent.Reported(number, report.rank(), report.step(), content));
+    }
+
+    /** Compares the checkpoints of the current step, once all ranks have reported it. */
+    private Optional<Integer> rankWithOtherState() {
+        if (reports.size() < workers.size()) return Optional.empty();
+        OptionalLong kept = reports.firstEntry().getValue().checksum();
+        return reports.values().stream()
+                .filter(other -> kept.isPresent()
+                        && other.checksum().isPresent()
+                        && !other.checksum().equals(kept))
+                .map(RankReport::rank)
+                .findFirst();
     }
 
     /** The metrics of all ranks for the step that they have just completed. */

@@ -13,6 +13,7 @@ import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.collective.Membership;
 import io.mobula.train.data.Batches;
 import io.mobula.train.data.Dataset;
+import io.mobula.train.group.ComparedState;
 import io.mobula.train.group.Drains;
 import io.mobula.train.progress.TimeShares;
 import java.io.Closeable;
@@ -154,23 +155,27 @@ final class RankWorker implements Worker {
 
     @Override
     public void report(Record metrics) {
-        report(metrics, Optional.empty());
+        report(metrics, Optional.empty(), OptionalLong.empty());
     }
 
     @Override
     public void report(Record metrics, Object checkpoint) {
         Objects.requireNonNull(
                 checkpoint, "The checkpoint of a report is null: to report without one, call report(metrics)");
-        boolean kept = rank() == 0 || assignment.scope() == Checkpoints.Scope.EVERY_RANK;
+        boolean keepsAll = assignment.scope() == Checkpoints.Scope.EVERY_RANK;
+        Object state = checkpoint instanceof ComparedState compared ? compared.value() : checkpoint;
         report(
                 metrics,
-                kept
+                rank() == 0 || keepsAll
                         ? Optional.of(timeCheckpoint(
-                                () -> mobula.put(assignment.format().write(checkpoint))))
-                        : Optional.empty());
+                                () -> mobula.put(assignment.format().write(state))))
+                        : Optional.empty(),
+                checkpoint instanceof ComparedState compared && !keepsAll
+                        ? OptionalLong.of(compared.checksum())
+                        : OptionalLong.empty());
     }
 
-    private void report(Record metrics, Optional<ObjectRef<byte[]>> value) {
+    private void report(Record metrics, Optional<ObjectRef<byte[]>> value, OptionalLong checksum) {
         long step = iteration + 1L;
         watch.ifPresent(WorkWatch::beforeReport);
         // The other ranks may get the state from rank 0.
@@ -196,7 +201,8 @@ final class RankWorker implements Worker {
                 value,
                 time,
                 rows,
-                mayMove);
+                mayMove,
+                checksum);
         waiting = step;
         try {
             shouldCheckpoint = !assignment

@@ -5,6 +5,7 @@ import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Received;
 import io.mobula.python.values.Writable;
 import io.mobula.train.Worker;
+import io.mobula.train.group.ComparedState;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +31,11 @@ final class RankAsks implements Asks {
         if (values.size() == 1) worker.report(metrics);
         else {
             reported = (PythonValue) Objects.requireNonNull(values.get(1).value());
-            worker.report(metrics, reported);
+            worker.report(
+                    metrics,
+                    values.size() == 2
+                            ? reported
+                            : new ComparedState(reported, values.get(2).as(Long.class)));
         }
         return null;
     }

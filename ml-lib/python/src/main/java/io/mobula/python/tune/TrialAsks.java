@@ -10,6 +10,8 @@ import io.mobula.python.values.Writable;
 import io.mobula.python.worker.ProgramSource;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.train.Worker;
+import io.mobula.train.collective.Op;
+import io.mobula.train.group.ComparedState;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.Trial;
 import io.mobula.tune.TrialStopped;
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the methods of Python's {@code mobula.Trial}. Only for the thread of the trial. */
 final class TrialAsks implements Asks, AutoCloseable {
+    private static final long NO_CHECKSUM = -1;
+
     /** The questions whose values may follow from the data that the trial has read. */
     private static final Set<String> OUTCOMES = Set.of("report", "complete", "prune", "add_checkpoint");
 
@@ -41,6 +45,9 @@ final class TrialAsks implements Asks, AutoCloseable {
     private @Nullable TrialFolder own;
     private Optional<String> changedSharedFile = Optional.empty();
     private boolean keepsFiles;
+    /** That of the checkpoint of the next report, if the trial has several workers. */
+    private long checksum = NO_CHECKSUM;
+
     private final Set<Path> checkpoints = new HashSet<>();
 
     TrialAsks(Trial<Map<String, Object>> trial, Optional<TrackedTrial> tracked) {
@@ -103,6 +110,7 @@ final class TrialAsks implements Asks, AutoCloseable {
                 }
                 case "report" -> report(values, trial::report, trial::report);
                 case "complete" -> report(values, trial::complete, trial::complete);
+                case "checksum" -> checksum = values.getFirst().as(Long.class);
                 case "prune" -> trial.prune();
                 case "add_checkpoint" -> trial.addCheckpoint(saved(values.getFirst()));
                 default -> throw new IllegalStateException("'" + kind + "' does not work in a trial of a sweep");
@@ -146,6 +154,7 @@ final class TrialAsks implements Asks, AutoCloseable {
         @SuppressWarnings("unchecked") // Python has checked the keys
         var metrics =
                 (Map<String, Object>) Objects.requireNonNull(values.getFirst().value());
+        trial.worker().ifPresent(this::compareCheckpoints);
         int before = trial.iteration();
         try {
             if (values.size() == 1) alone.accept(metrics);
@@ -153,6 +162,17 @@ final class TrialAsks implements Asks, AutoCloseable {
         } finally {
             if (trial.iteration() > before) tracked.ifPresent(run -> run.reported(metrics, trial.iteration()));
         }
+    }
+
+    /** All workers fail together, so that rank 0 does not save its part as the whole. */
+    private void compareCheckpoints(Worker worker) {
+        double[] all = new double[worker.size()];
+        all[worker.rank()] = (double) checksum;
+        checksum = NO_CHECKSUM;
+        worker.collective().allReduce(all, Op.SUM);
+        for (int rank = 1; rank < all.length; rank++)
+            if (all[0] >= 0 && all[rank] >= 0 && all[rank] != all[0])
+                throw new IllegalStateException("In " + trial.id() + ", " + ComparedState.loss(rank));
     }
 
     void throwIfStopped() {

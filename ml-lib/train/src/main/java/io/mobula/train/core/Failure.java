@@ -41,7 +41,7 @@ public record Failure(Kind kind, OptionalInt rank, String text, Remedy remedy) {
     }
 
     /** An error in the training program, which a restart cannot fix. */
-    static Failure programError(String text) {
+    public static Failure programError(String text) {
         return new Failure(Kind.PRIMARY, OptionalInt.empty(), text, Remedy.NONE);
     }
 
