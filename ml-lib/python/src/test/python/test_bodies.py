@@ -1,11 +1,11 @@
-"""Bodies that are annotated with a class."""
+"""Bodies that are annotated with a type."""
 
 import dataclasses
 import datetime
 import enum
 import json
 import re
-from typing import Any, Literal
+from typing import Any, Literal, TypedDict
 
 import pydantic
 import pytest
@@ -56,9 +56,32 @@ def test_the_times_of_other_languages_are_read(end, micros):
     assert bound(event, json.dumps(body)) == event(at, at.timetz())
 
 
-@pytest.mark.parametrize("wanted", [Any, list[int], set[int], "Unknown"])
-def test_an_annotation_without_a_class_is_not_checked(wanted):
-    assert bound(wanted, '["a"]') == ["a"]
+class Point(TypedDict):
+    at: tuple[float, float]
+    near: "list[Point]"
+
+
+@pytest.mark.parametrize(
+    ("wanted", "good", "value", "bad"),
+    [
+        (list[int], "[1]", [1], '["a"]'),
+        (list[float], "[1, 2.5]", [1.0, 2.5], "[1e999]"),
+        (dict, '{"a": []}', {"a": []}, "[]"),
+        (tuple[str, ...], '["a"]', ("a",), "[1]"),
+        (Point, '{"at": [1, 2], "near": []}', {"at": (1.0, 2.0), "near": []}, '{"at": [1], "near": []}'),
+    ],
+)
+def test_every_annotation_is_checked(wanted, good, value, bad):
+    assert repr(bound(wanted, good)) == repr(value)
+    assert bound(Any, bad) == json.loads(bad)
+    with pytest.raises(BadInput):
+        bound(wanted, bad)
+
+
+@pytest.mark.parametrize("wanted", [set[int], dict[str, bytes], "Unknown"])
+def test_an_annotation_that_json_cannot_fill_is_refused(wanted):
+    with pytest.raises(TypeError, match="A JSON body cannot fill"):
+        bound(wanted, "[]")
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ from mobula._worker.replica import Replica
 EVENTS = queue.SimpleQueue()
 """What the methods of the shop have done."""
 
-BODY = [["body", None, "application/json"]]
+POSTED = {"path": {}, "body": [["body", None, "application/json"]]}
 ROUTES = [
     *([name, "POST", "SINGLE"] for name in ("price", "echo", "fail", "fail_later", "hang", "block")),
     *([name, "POST", "SINGLE"] for name in ("refill", "refill_later")),
@@ -129,7 +129,10 @@ class Client:
         return self.call(".request", None, json.dumps([style, name, inputs]).encode(), *contents)
 
     def post(self, name, body, style="SINGLE"):
-        return self.send(style, name, [BODY], json.dumps(body).encode())
+        return self.send(style, name, [f"POST /{style}/{name}", POSTED], json.dumps(body).encode())
+
+    def stream(self, name, query):
+        return self.send("STREAM", name, [f"GET /STREAM/{name}", {"path": {}, "query": query}])
 
     def answer(self):
         try:
@@ -158,7 +161,8 @@ def events(count):
 def settings_of(kind, routes, max_ongoing=16):
     arguments = '{"rate": 3}' if kind is Shop else "{}"
     folders = ["/model"] if kind is Shop else []
-    routes = [[*route, f"{route[1]} /{route[0]}", []] for route in routes]
+    sources = {"GET": "QUERY", "POST": "BODY"}
+    routes = [[name, sources[verb], style, f"{verb} /{style}/{name}", []] for name, verb, style in routes]
     settings = {"files": {"notes": "/copy"}, "folders": folders, "arguments": arguments, "routes": routes}
     return f"{__name__}:{kind.__name__}", settings | {"id": "model#1", "max_ongoing": max_ongoing}
 
@@ -183,7 +187,11 @@ def connect(java):
 
 def test_java_learns_the_body_of_each_route():
     replica = replica_of(Shop, [["price", "POST", "SINGLE"], ["prices", "POST", "BATCH"], ["count", "GET", "STREAM"]])
-    assert replica.bodies() == {"SINGLE price": "JSON", "BATCH prices": "BYTES"}
+    assert replica.bodies() == {
+        "POST /SINGLE/price": "QUERY BODY JSON",
+        "POST /BATCH/prices": "QUERY BODY BYTES",
+        "GET /STREAM/count": "QUERY",
+    }
     assert not replica.has_health_check()
 
 
@@ -209,8 +217,14 @@ def test_the_object_gets_its_model_its_arguments_and_its_files(connect):
 
 
 def test_a_batch_has_one_answer_for_each_input_in_their_order(connect):
-    answer = connect().send("BATCH", "prices", [BODY, BODY], b"a", b"b").answer()
+    answer = connect().send("BATCH", "prices", ["POST /BATCH/prices", POSTED, POSTED], b"a", b"b").answer()
     assert answer == ["DONE", "text/plain", "aaa", "text/plain", "bbb"]
+
+
+def test_a_request_that_does_not_fit_is_left_out_of_its_batch(connect):
+    requests = ["POST /BATCH/prices", POSTED | {"query": {"bodies": "1"}}, POSTED]
+    _, head, _, *others = connect().send("BATCH", "prices", requests, b"a", b"b").answer()
+    assert (json.loads(head)["status"], others) == (400, ["text/plain", "bbb"])
 
 
 @pytest.mark.parametrize(
@@ -240,7 +254,7 @@ def test_no_exception_ends_the_replica(connect, name):
 
 @pytest.mark.parametrize("name", ["count", "count_later"])
 def test_a_stream_sends_its_elements_and_then_its_end(connect, name):
-    connection = connect().send("STREAM", name, {"to": "2"})
+    connection = connect().stream(name, {"to": "2"})
     answers = [connection.answer(), connection.next(), connection.next()]
     assert answers == [["MORE", "JSON", "0"], ["MORE", "JSON", "1"], ["DONE"]]
 
@@ -254,7 +268,7 @@ def test_the_next_request_cannot_change_a_result_that_is_being_written(connect, 
 
 
 def test_the_elements_of_an_async_generator_share_its_context(connect):
-    connection = connect().send("STREAM", "thirds", {})
+    connection = connect().stream("thirds", {})
     assert [connection.answer(), connection.next()] == [["MORE", "JSON", '"0.333"']] * 2
     assert connection.next() == ["DONE"]
 
@@ -266,7 +280,7 @@ def test_a_list_can_be_a_stream(connect):
 
 @pytest.mark.parametrize("name", ["count", "count_later"])
 def test_a_stream_computes_no_element_for_a_client_that_has_left(connect, name):
-    connection = connect().send("STREAM", name, {"to": "1000"})
+    connection = connect().stream(name, {"to": "1000"})
     connection.answer()
     connection.close()
     assert events(2) == [0, "ended"]

@@ -13,7 +13,7 @@ import pytest
 import mobula
 from mobula import BadInput, Form, Media
 from mobula._worker.bindings import Binding
-from mobula._worker.routes import Query, body_of, read_body, warn_of_unfilled, write_result
+from mobula._worker.routes import Query, read_body, write_result
 
 
 @dataclasses.dataclass
@@ -37,14 +37,11 @@ def arguments(parameters, query):
     ("parameters", "batched", "kind"),
     [
         ("body", False, "JSON"),
-        ("body: dict[str, bytes]", False, "JSON"),
         ("body: bytes, scale=1", False, "BYTES"),
         ("body: 'mobula.Media'", False, "MEDIA"),
         ("body: Form | None", False, "FORM"),
         ("body: Optional[Form]", False, "FORM"),
-        ("body: Form | Media", False, "JSON"),
-        ("body: 'OnlyForTypeCheckers'", False, "JSON"),
-        ("body: 'Media', other: 'OnlyForTypeCheckers' = None", False, "MEDIA"),
+        ("body: 'Media', *others: 'OnlyForTypeCheckers'", False, "MEDIA"),
         ("bodies: 'list[Media]'", True, "MEDIA"),
         ("bodies: list", True, "JSON"),
     ],
@@ -52,13 +49,14 @@ def arguments(parameters, query):
 def test_the_annotation_chooses_the_body(parameters, batched, kind):
     plain = method(parameters)
     decorated = functools.wraps(plain)(lambda *_: None)
-    assert [body_of("predict", one, batched=batched) for one in (plain, decorated)] == [kind, kind]
+    for one in (plain, decorated):
+        assert Binding("predict", one, "BODY", [], batched=batched).parts().endswith(f"BODY {kind}")
 
 
-@pytest.mark.parametrize("parameters", ["", "body, other", "*, body"])
-def test_a_method_for_post_takes_one_argument(parameters):
+@pytest.mark.parametrize("parameters", ["", "bodies, top: int", "bodies, id=0", "bodies, whole: mobula.WebRequest"])
+def test_the_method_of_a_batch_takes_one_argument(parameters):
     with pytest.raises(TypeError, match=r"predict\(.*\) must take one argument"):
-        body_of("predict", method(parameters), batched=False)
+        Binding("predict", method(parameters), "BODY", ["id"], batched=True)
 
 
 @pytest.mark.parametrize(
@@ -153,7 +151,7 @@ def test_an_answer_that_json_lacks_is_refused(result, message):
         (np.datetime64(1, "ns"), b'"1970-01-01T00:00:00.000000001"'),
         (np.array([["2026-01-02", "NaT"]], "M8[D]"), b'[["2026-01-02",null]]'),
         (np.array([(1, 2)], [("at", "M8[s]"), ("n", "i8")]), b'[["1970-01-01T00:00:01",2]]'),
-        (pd.Series(pd.to_datetime(["2026-01-02 03:04Z", None])), b'["2026-01-02T03:04:00+00:00",null]'),
+        (pd.Series(pd.to_datetime(["2026-01-02 03:04Z", None])), b'{"0":"2026-01-02T03:04:00+00:00","1":null}'),
     ],
 )
 def test_times_are_answered_as_texts(result, expected):
@@ -165,14 +163,15 @@ def test_a_duration_is_no_bare_number():
         write_result(np.array([1], "m8[ns]"))
 
 
-def posted(parameters, query):
-    given = {"path": {"id": "1"}, "query": query, "body": [["body", None, ""]]}
-    return Binding("act", method(parameters), "BODY", ["id"]).arguments(given, iter([b"[2]"]))
+def posted(parameters, query, body=b"[2]"):
+    given = {"path": {"id": "1"}, "query": query} | ({"body": [["body", None, ""]]} if body else {})
+    return Binding("act", method(parameters), "BODY", ["id"]).arguments(given, iter([body]))
 
 
 @pytest.mark.parametrize("force", ["force: bool", "force=False", "force: bool | None = None"])
-def test_a_scalar_comes_from_the_query_and_is_never_the_body(force):
-    assert posted(f"id: int, {force}", {"force": "true"}) == {"id": 1, "force": True}
+def test_a_scalar_comes_from_the_query_or_is_the_only_body(force):
+    assert posted(f"id: int, {force}", {"force": "true"}, b"") == {"id": 1, "force": True}
+    assert posted(f"id: int, {force}", {}, b"true") == {"id": 1, "force": True}
     assert posted(f"{force}, note=None", {"force": "true"}) == {"force": True, "note": [2]}
 
 
@@ -182,11 +181,14 @@ def test_the_query_may_not_name_the_body():
         posted("force=None", {"force": "true"})
 
 
-def test_a_parameter_that_post_never_fills_gets_one_warning(capsys):
-    for _ in range(2):
-        warn_of_unfilled("POST /warned", method("text: str, dry=False"))
-    [line] = capsys.readouterr().err.splitlines()
-    assert "dry always has its default" in line
+def test_a_series_keeps_its_labels():
+    scores = pd.Series({"cat": 0.2, "dog": 0.8}).sort_values(ascending=False)
+    assert write_result({"scores": scores})[1] == b'{"scores":{"dog":0.8,"cat":0.2}}'
+    assert write_result(pd.Series([5, 3]).sort_values())[1] == b'{"1":3,"0":5}'
+    assert write_result(pd.Series([1], pd.to_datetime(["2026-01-02"])))[1] == b'{"2026-01-02T00:00:00":1}'
+    for labels in (["a", "a"], pd.MultiIndex.from_tuples([(1, 2), (1, 3)])):
+        with pytest.raises(TypeError, match="a Series whose labels repeat"):
+            write_result(pd.Series([1, 2], labels))
 
 
 def test_the_charset_of_an_answer_is_that_of_its_bytes():

@@ -26,6 +26,15 @@ class Notes:
     def kind(self, note: Note):
         return type(note).__name__
 
+    def kinds(self, notes: list[Note], top: int = 1):
+        return [type(note).__name__ for note in notes]
+
+    def scaled(self, values: list[float], scale: int = 1):
+        return [value * scale for value in values]
+
+    def twice(self, size: float):
+        return 2 * size
+
     def act(self, id: int, force: bool = False):
         return [id, force]
 

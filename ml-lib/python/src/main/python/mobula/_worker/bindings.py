@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import dataclasses
 import inspect
+import json
 import types
 import typing
 from collections.abc import AsyncIterable, Iterable, Iterator
@@ -22,9 +23,10 @@ class Binding:
     """Gives each parameter of a method its source: the request, the path, the query or the body.
 
     `source` is that of the parameters which the path does not name: `QUERY`, `BODY`, or `REQUEST` if there is none.
+    The method of a batch has one parameter, for the list of the bodies.
     """
 
-    def __init__(self, name: str, method: Method, source: str, path: list[str]) -> None:
+    def __init__(self, name: str, method: Method, source: str, path: list[str], *, batched: bool = False) -> None:
         parameters = signature_of(method).parameters.values()
         named = [each for each in parameters if each.kind not in GATHERING]
         self._requests = [each.name for each in named if annotation(method, each) is WebRequest]
@@ -41,45 +43,91 @@ class Binding:
                     " in the path, be a WebRequest, be the one parameter for the body, be a str, int, float or bool,"
                     " or have a default"
                 )
+        filled = [each for each in named if each.default is each.empty or each.name in (*path, *self._requests)]
+        if batched and (not self._body or any(each is not self._body for each in filled)):
+            raise TypeError(f"The method {name}{signature_of(method)} must take one argument: the list of the bodies")
+        self._batched = batched
         skipped = [*self._requests, *([self._body.name] if self._body else [])]
         self.fields = Query(name, method, skipped)
         wants_query = bool(others or not self._requests or self.fields.takes_others)
-        self._reads_query = wants_query if source == "QUERY" else bool(of_query)
+        self._reads_query = wants_query if source == "QUERY" else bool(of_query) or self.fields.takes_others
+        # A method that takes only texts and numbers may get the first one as the body.
+        is_spare = source == "BODY" and not self._body and not self._requests
+        self._scalar = next(iter(of_query), None) if is_spare else None
         self._body_type = annotation(method, self._body) if self._body else None
+        wanted = whole_annotation(method, self._body) if self._body else Any
+        if batched:
+            wanted = self._body_type = next(iter(typing.get_args(self._body_type)), Any)
+        if self._scalar:
+            wanted = whole_annotation(method, self._scalar)
+            wanted = type(self._scalar.default) if wanted is self._scalar.empty else wanted
         self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
-        self._converter = BodyConverter(whole_annotation(method, self._body) if self._body else Any)
+        self._converter = BodyConverter(wanted if self._body_kind == "JSON" else Any)
 
     def parts(self) -> str:
         """Returns the parts of a request that Java must send."""
-        needs_query = self._reads_query or self._body
-        wanted = {"REQUEST": self._requests, "QUERY": needs_query, f"BODY {self._body_kind}": self._body}
+        wanted = {
+            "REQUEST": self._requests,
+            "QUERY": self._reads_query or self._body,
+            "OPTIONAL": self._scalar,
+            f"BODY {self._body_kind}": self._body or self._scalar,
+        }
         return " ".join(part for part, is_wanted in wanted.items() if is_wanted)
 
     def arguments(self, given: dict[str, Any], contents: Iterator[bytes]) -> dict[str, Any]:
-        fields = given.get("query", {})
-        if self._body and self._body.name in fields and not self._requests:
-            raise BadInput(f'Parameter "{self._body.name}" is the body of this route. Remove it from the query')
-        if not self._reads_query:
-            fields = {}
-        elif self._requests:  # the method can read the other parameters from its request
-            fields = {name: value for name, value in fields.items() if self.fields.takes(name)}
-        for name, value in given["path"].items():
-            if self.fields.takes(name) and fields.setdefault(name, value) != value:
-                raise BadInput(f'The path gives "{name}" a value, and the request gives it another one')
-        arguments = self.fields.arguments(fields)
-        if self._body:
-            arguments[self._body.name] = self._converter.convert(read_body(self._body_kind, given["body"], contents))
+        """Reads all pieces of the request from `contents`, even if it is refused."""
+        pieces = iter([next(contents) for _ in range(len(given.get("body", [])) + bool(self._requests))])
+        taker = self._body or (self._scalar if "body" in given else None)
+        fields = self._fields(given, taker)
+        arguments = self.fields.arguments(fields, filled=taker.name if taker else None)
+        if taker:
+            body = read_body(self._body_kind, given["body"], pieces)
+            if self._body_kind == "JSON" and isinstance(body, dict):
+                _check_same(given["path"], {name: _text(body[name]) for name in given["path"] if name in body})
+            arguments[taker.name] = self._converter.convert(body)
         if self._requests:
             method, path, query, headers = given["request"]
             joined = {name: ("; " if name == "cookie" else ", ").join(values) for name, values in headers.items()}
             target = f"{path}?{query}" if query else path
-            request = WebRequest(method, target, path_parameters=given["path"], headers=joined, body=next(contents))
+            request = WebRequest(method, target, path_parameters=given["path"], headers=joined, body=next(pieces))
             arguments.update(dict.fromkeys(self._requests, request))
         return arguments
+
+    def _fields(self, given: dict[str, Any], body: inspect.Parameter | None) -> dict[str, Any]:
+        """Returns the texts for the parameters that the query and the path fill."""
+        fields: dict[str, Any] = given.get("query", {})
+        if body and body.name in fields and not self._requests:
+            raise BadInput(f'Parameter "{body.name}" is the body of this request. Remove it from the query')
+        if self._batched:
+            if name := next(filter(self.fields.takes, fields), None):
+                raise BadInput(f'Parameter "{name}" cannot be set, because this route joins requests to batches')
+            return {}
+        if not self._reads_query:
+            fields = {}
+        elif self._requests:  # the method can read the other parameters from its request
+            fields = {name: value for name, value in fields.items() if self.fields.takes(name)}
+        of_path = {name: value for name, value in given["path"].items() if self.fields.takes(name)}
+        _check_same(of_path, fields)
+        return fields | of_path
+
+    def batch(self, bodies: list[Any]) -> dict[str, Any]:
+        """Joins the results of `arguments` for several requests."""
+        assert self._body is not None
+        return {self._body.name: [each[self._body.name] for each in bodies]}
 
     def body_type(self) -> Any:
         """Returns the annotation of the body, or None if the method reads none."""
         return self._body_type if self._body else bytes if self._requests else None
+
+
+def _text(value: Any) -> str:
+    return value if isinstance(value, str) else json.dumps(value)
+
+
+def _check_same(path: dict[str, str], others: dict[str, Any]) -> None:
+    for name, value in path.items():
+        if others.get(name, value) != value:
+            raise BadInput(f'The path gives "{name}" a value, and the request gives it another one')
 
 
 def route_schema(method: Method, style: str, fields: Query | None, body: Any) -> dict[str, Any]:

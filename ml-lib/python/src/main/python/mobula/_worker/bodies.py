@@ -1,4 +1,4 @@
-"""Turns a JSON body into the dataclasses and pydantic models that its annotation names."""
+"""Turns a JSON body into the type that its annotation names."""
 
 from __future__ import annotations
 
@@ -6,7 +6,9 @@ import collections.abc
 import dataclasses
 import datetime
 import enum
+import inspect
 import json
+import math
 import re
 import sys
 import types
@@ -22,6 +24,8 @@ Converter = Callable[[Any, str], Any]
 
 WANTED = {int: "a whole number", float: "a number", bool: "true or false", str: "text"}
 _JSON = {**WANTED, list: "a list", dict: "an object", type(None): "null"}
+_UNCHECKED = (Any, object, inspect.Parameter.empty)
+_LISTS = (list, collections.abc.Sequence, collections.abc.Collection, collections.abc.Iterable)
 _MAX_SHOWN_ERRORS = 10
 
 
@@ -34,19 +38,12 @@ def pydantic_adapter(wanted: Any) -> Any:
     return sys.modules["pydantic"].TypeAdapter(wanted)
 
 
-def names_class(wanted: Any) -> bool:
-    """Whether the annotation is or contains a dataclass or a pydantic model."""
-    origin = typing.get_origin(wanted) or wanted
-    is_model = is_pydantic(origin) or hasattr(origin, "parse_obj")  # pydantic 1, which is refused
-    return is_model or dataclasses.is_dataclass(origin) or any(map(names_class, typing.get_args(wanted)))
-
-
 class BodyConverter:
     """Raises `TypeError` at its creation for a type that JSON cannot fill, and `BadInput` for a bad body."""
 
     def __init__(self, wanted: Any) -> None:
-        self._classes: dict[type, Converter] = {}
-        self._root = self._converter(wanted if names_class(wanted) else Any)
+        self._classes: dict[Any, Converter] = {}
+        self._root = self._converter(wanted)
 
     def convert(self, body: Any) -> Any:
         try:
@@ -56,21 +53,24 @@ class BodyConverter:
 
     def _converter(self, wanted: Any) -> Converter:
         origin, arguments = typing.get_origin(wanted) or wanted, typing.get_args(wanted)
-        if wanted in (Any, object):
+        if wanted in _UNCHECKED:
             return lambda value, _: value
         if is_pydantic(origin):
             return _of_pydantic(wanted)
         if isinstance(origin, type) and dataclasses.is_dataclass(origin):
             return self._classes.get(origin) or self._of_dataclass(origin)
+        if hasattr(origin, "__required_keys__"):
+            return self._classes.get(origin) or self._of_typed_dict(origin)
         if isinstance(wanted, dataclasses.InitVar):
             return self._converter(wanted.type)
         if origin in (typing.Union, types.UnionType):
             return _first_of([self._converter(each) for each in arguments])
         if origin is typing.Literal or isinstance(origin, enum.EnumMeta):
             return _one_of(list(arguments or wanted))
-        if origin in (list, collections.abc.Sequence):
-            item = self._converter(arguments[0] if arguments else Any)
-            return lambda value, at: [item(each, f"{at}[{i}]") for i, each in enumerate(_checked(value, list, at))]
+        if origin in _LISTS:
+            return self._of_list(arguments[0] if arguments else Any)
+        if origin is tuple:
+            return self._of_tuple(arguments or (Any, ...))
         if origin in (dict, collections.abc.Mapping) and arguments[:1] in ((), (str,), (Any,)):
             item = self._converter(arguments[-1] if arguments else Any)
             return lambda value, at: {key: item(each, f"{at}.{key}") for key, each in _checked(value, dict, at).items()}
@@ -78,30 +78,81 @@ class BodyConverter:
             return lambda value, at: _time(value, wanted, at)
         if wanted in _JSON:
             return lambda value, at: _checked(value, wanted, at)
-        raise TypeError(f"A JSON body cannot fill the type {wanted}. Use a type of JSON, or a model of pydantic 2")
+        raise TypeError(
+            f"A JSON body cannot fill the type {wanted}. Use a type of JSON, a dataclass or a model of pydantic 2,"
+            " or remove the annotation"
+        )
+
+    def _of_list(self, element: Any) -> Converter:
+        item = self._converter(element)
+
+        def convert(value: Any, at: str) -> Any:
+            _checked(value, list, at)
+            if element in _UNCHECKED or (element in _JSON and _are_all(value, element)):
+                return value
+            return [item(each, f"{at}[{i}]") for i, each in enumerate(value)]
+
+        return convert
+
+    def _of_tuple(self, elements: tuple[Any, ...]) -> Converter:
+        if elements[-1] is ...:
+            as_list = self._of_list(elements[0])
+            return lambda value, at: tuple(as_list(value, at))
+        items = [self._converter(each) for each in elements]
+
+        def convert(value: Any, at: str) -> Any:
+            if len(_checked(value, list, at)) != len(items):
+                raise _refusal(at, f"does not fit: it must be a list of {len(items)}")
+            return tuple(item(value[i], f"{at}[{i}]") for i, item in enumerate(items))
+
+        return convert
+
+    def _of_typed_dict(self, wanted: Any) -> Converter:
+        self._classes[wanted] = lambda value, at: _given(wanted, fields, required, value=value, at=at)
+        fields = {name: self._converter(each) for name, each in _hints(wanted).items()}
+        # `__required_keys__` overlooks a NotRequired in an annotation that is a text.
+        extras = typing.get_type_hints(wanted, include_extras=True)
+        required = [
+            name for name in fields if name in wanted.__required_keys__ and "NotRequired[" not in str(extras[name])
+        ]
+        return self._classes[wanted]
 
     def _of_dataclass(self, wanted: Any) -> Converter:
         def convert(value: Any, at: str) -> Any:
-            for name in _checked(value, dict, at):
-                if name not in fields:
-                    raise _refusal(f"{at}.{name}", f"is unknown: {wanted.__name__} has [{', '.join(fields)}]")
-            for name, parameter in parameters.items():
-                if name not in value and parameter.default is parameter.empty:
-                    raise _refusal(f"{at}.{name}", "is missing")
-            given = {name: fields[name](each, f"{at}.{name}") for name, each in value.items()}
+            given = _given(wanted, fields, required, value=value, at=at)
             try:
                 return wanted(**given)
             except ValueError as refused:
                 raise _refusal(at, f"does not fit: {refused}") from None
 
         self._classes[wanted] = convert  # before its fields, because a class may contain itself
-        try:
-            hints = typing.get_type_hints(wanted)
-        except NameError as unknown:
-            raise TypeError(f"A JSON body cannot fill {wanted.__name__}: {unknown}. Import it in its module") from None
+        hints = _hints(wanted)
         parameters = signature_of(wanted).parameters
         fields = {name: self._converter(hints.get(name, Any)) for name in parameters}
+        required = [name for name, each in parameters.items() if each.default is each.empty]
         return convert
+
+
+def _hints(wanted: Any) -> dict[str, Any]:
+    try:
+        return typing.get_type_hints(wanted)
+    except NameError as unknown:
+        raise TypeError(f"A JSON body cannot fill {wanted.__name__}: {unknown}. Import it in its module") from None
+
+
+def _given(wanted: Any, fields: dict[str, Converter], required: list[str], *, value: Any, at: str) -> dict[str, Any]:
+    for name in _checked(value, dict, at):
+        if name not in fields:
+            raise _refusal(f"{at}.{name}", f"is unknown: {wanted.__name__} has [{', '.join(fields)}]")
+    for name in required:
+        if name not in value:
+            raise _refusal(f"{at}.{name}", "is missing")
+    return {name: fields[name](each, f"{at}.{name}") for name, each in value.items()}
+
+
+def _are_all(values: list[Any], wanted: Any) -> bool:
+    """Checks a long list of numbers without a call of Python's code for each."""
+    return set(map(type, values)) == {wanted} and (wanted is not float or all(map(math.isfinite, values)))
 
 
 def _refusal(at: str, reason: str) -> BadInput:

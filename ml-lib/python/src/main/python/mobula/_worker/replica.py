@@ -9,7 +9,7 @@ import json
 import threading
 import time
 import weakref
-from collections.abc import AsyncIterable, Iterable, Iterator, Mapping
+from collections.abc import AsyncIterable, Callable, Iterable, Iterator, Mapping
 from typing import Any, cast
 
 from mobula import serving
@@ -19,20 +19,7 @@ from mobula._values import models, pickles
 from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.call import Call, open_calls
 from mobula._worker.event_loop import Cancelled, EventLoop
-from mobula._worker.routes import (
-    Query,
-    body_of,
-    body_type,
-    check_plain,
-    check_streaming,
-    check_takes_key,
-    method_of,
-    outline_of,
-    read_body,
-    warn_of_unconverted,
-    warn_of_unfilled,
-    write_result,
-)
+from mobula._worker.routes import check_streaming, check_takes_key, method_of, outline_of, write_result
 from mobula._worker.targets import resolve
 
 _LOOK_SECONDS = 0.1
@@ -87,8 +74,8 @@ def _may_leave(style: str) -> bool:
 class Replica:
     """Creates the user's object and checks its routes.
 
-    A route has a method's name, a kind, a style, its HTTP method with its path, and the parameters of that path. The
-    kind is `GET` or `POST`, or the `source` of a `Binding`.
+    A route has a method's name, the `source` of its `Binding`, a style, its HTTP method with its path, and the
+    parameters of that path.
     """
 
     def __init__(self, target: str, settings: dict[str, Any]) -> None:
@@ -115,34 +102,22 @@ class Replica:
     def _bind(self, model: Any, routes: list[list[Any]]) -> None:
         self._model = model
         self._bodies: dict[str, str] = {}
-        self._queries: dict[str, Query] = {}
         self._bindings: dict[str, Binding] = {}
         self._schemas: dict[str, Any] = {}
         for route in routes:
             self._add_route(*route)
 
-    def _add_route(self, name: str, kind: str, style: str, route: str, path: list[str]) -> None:
+    def _add_route(self, name: str, source: str, style: str, route: str, path: list[str]) -> None:
         method = method_of(self._model, name)
         if style != "STREAM":
             check_streaming(name, method)
-        if kind in ("GET", "POST"):
-            check_plain(name, method)
-        if kind == "GET":
-            self._queries[name] = Query(name, method)
-            self._schemas[route] = route_schema(method, style, self._queries[name], None)
-        elif kind == "POST":
-            warn_of_unfilled(route, method)
-            self._bodies[f"{style} {name}"] = body_of(name, method, batched=style == "BATCH")
-            body = body_type(name, method, batched=style == "BATCH")
-            warn_of_unconverted(route, body)
-            self._schemas[route] = route_schema(method, style, None, body)
-        else:
-            binding = self._bindings[route] = Binding(name, method, kind, path)
-            self._bodies[route] = binding.parts()
-            self._schemas[route] = route_schema(method, style, binding.fields, binding.body_type())
+        binding = self._bindings[route] = Binding(name, method, source, path, batched=style == "BATCH")
+        self._bodies[route] = binding.parts()
+        fields = None if style == "BATCH" else binding.fields
+        self._schemas[route] = route_schema(method, style, fields, binding.body_type())
 
     def bodies(self) -> dict[str, str]:
-        """Returns the kind of body of each POST route by its style and method, and the parts of each other route."""
+        """Returns the parts of a request that each route takes."""
         return self._bodies
 
     def schemas(self) -> dict[str, Any]:
@@ -222,19 +197,18 @@ class Replica:
     def _run(self, style: str, name: str, heads: Any, *, contents: tuple[bytes, ...]) -> list[bytes]:
         method = method_of(self._model, name)
         keywords: dict[str, Any] = {}
+        write: Callable[[Any], list[bytes]] = functools.partial(_write, style, name)
         if style == "CALL":
             arguments = heads
         elif style == "PICKLED":
             arguments, keywords = pickles.load(memoryview(bytearray(contents[0])))
-        elif isinstance(heads, dict):
-            arguments, keywords = [], self._queries[name].arguments(heads)
-        elif isinstance(heads[0], str):
-            arguments, keywords = [], self._bindings[heads[0]].arguments(heads[1], iter(contents))
+        elif style == "BATCH":
+            batch = _Batch(name, self._bindings[heads[0]], heads[1:], iter(contents))
+            if not batch.inputs:
+                return batch.write([])
+            arguments, keywords, write = [], self._bindings[heads[0]].batch(batch.inputs), batch.write
         else:
-            remaining = iter(contents)
-            inputs = [read_body(self._bodies[f"{style} {name}"], each, remaining) for each in heads]
-            arguments = [inputs if style == "BATCH" else inputs[0]]
-        write = functools.partial(_write, style, name, len(heads) if style == "BATCH" else 1)
+            arguments, keywords = [], self._bindings[heads[0]].arguments(heads[1], iter(contents))
         caller.this_thread.blocked_deployment = self._blocks
         result = method(*arguments, **keywords)
         if style != "STREAM" and not inspect.isawaitable(result):
@@ -272,16 +246,31 @@ def _check_many(name: str, result: Any, wanted: str) -> None:
         raise TypeError(f"The method {name} returned a {type(result).__name__}. It must return {wanted}")
 
 
-def _write(style: str, name: str, inputs: int, result: Any) -> list[bytes]:
-    if style == "PICKLED":
-        result = pickles.for_handle(result, f"The result of {name}")
-    if style != "BATCH":
-        return write_result(result)
-    _check_many(name, result, "a list with one result for each input")
-    answers = [write_result(each) for each in result]
-    if len(answers) != inputs:
-        raise ValueError(
-            f"The method {name} returned {len(answers)} results for a batch of {inputs}."
-            " It must return one for each input, in their order"
-        )
-    return [piece for answer in answers for piece in answer]
+def _write(style: str, name: str, result: Any) -> list[bytes]:
+    return write_result(pickles.for_handle(result, f"The result of {name}") if style == "PICKLED" else result)
+
+
+class _Batch:
+    """The requests of a batch. One that does not fit gets its refusal, and the method gets only the others."""
+
+    def __init__(self, name: str, binding: Binding, requests: list[Any], contents: Iterator[bytes]) -> None:
+        self._name = name
+        self._refusals: list[serving.WebResponse | None] = []
+        self.inputs: list[Any] = []
+        for request in requests:
+            try:
+                self.inputs.append(binding.arguments(request, contents))
+                self._refusals.append(None)
+            except serving.BadInput as refused:
+                self._refusals.append(serving.WebResponse(400, {"error": _reason(refused)}))
+
+    def write(self, result: Any) -> list[bytes]:
+        _check_many(self._name, result, "a list with one result for each input")
+        answers = [write_result(each) for each in result]
+        if len(answers) != len(self.inputs):
+            raise ValueError(
+                f"The method {self._name} returned {len(answers)} results for a batch of {len(self.inputs)}."
+                " It must return one for each input, in their order"
+            )
+        remaining = iter(answers)
+        return [piece for each in self._refusals for piece in (write_result(each) if each else next(remaining))]

@@ -10,7 +10,6 @@ import inspect
 import json
 import math
 import re
-import sys
 import types
 import typing
 from collections import Counter
@@ -19,8 +18,8 @@ from typing import Any
 
 from mobula._names import signature_of
 from mobula._values.values import has_times, is_numpy
-from mobula._worker.bodies import WANTED, is_pydantic, names_class
-from mobula.serving import BadInput, Form, Media, Part, WebRequest, WebResponse
+from mobula._worker.bodies import WANTED, is_pydantic
+from mobula.serving import BadInput, Form, Media, Part, WebResponse
 
 Method = Callable[..., Any]
 
@@ -65,59 +64,10 @@ def check_streaming(name: str, method: Method) -> None:
         raise TypeError(f"The method {name} is a generator: list it under post-stream, get-stream or route-stream")
 
 
-def body_of(name: str, method: Method, *, batched: bool) -> str:
-    """Returns the kind of body that a method takes, by the annotation of its parameter."""
-    wanted = body_type(name, method, batched=batched)
-    return BODIES.get(wanted, "JSON") if isinstance(wanted, type) else "JSON"
-
-
-def check_plain(name: str, method: Method) -> None:
-    """Refuses a method that wants the whole request on a route that does not carry it."""
-    for each in signature_of(method).parameters.values():
-        wanted = annotation(method, each)
-        if WebRequest in (wanted, *typing.get_args(wanted)):
-            raise TypeError(f"The method {name} takes a WebRequest: list it under route or route-stream")
-
-
 def is_scalar(method: Method, parameter: inspect.Parameter) -> bool:
     """Whether the annotation, or else the default, is that of a text, a number or a boolean."""
     wanted = annotation(method, parameter)
     return (type(parameter.default) if wanted is parameter.empty else wanted) in tuple(WANTED)
-
-
-def warn_of_unfilled(route: str, method: Method) -> None:
-    """For a route that gets only the body. Its further parameters may be settings that no client should choose."""
-    for each in list(signature_of(method).parameters.values())[1:]:
-        if is_scalar(method, each):
-            _warn_once(
-                f"{route} does not read the query, so the parameter {each.name} always has its default."
-                " Only methods under route and route-stream get both a body and a query"
-            )
-
-
-def warn_of_unconverted(route: str, body: Any) -> None:
-    """For a route that gets only the body. Released programs read a dict there, whatever the annotation says."""
-    if names_class(body):
-        _warn_once(
-            f"{route} gets its body as plain JSON, although its annotation names a class."
-            " List the method under route or route-stream, or create the object in the method"
-        )
-
-
-@functools.cache
-def _warn_once(text: str) -> None:
-    print(f"Warning: {text}", file=sys.stderr)
-
-
-def body_type(name: str, method: Method, *, batched: bool) -> Any:
-    """Returns the annotation of one body."""
-    signature = signature_of(method)
-    try:
-        signature.bind(None)
-    except TypeError:
-        raise TypeError(f"The method {name}{signature} must take one argument: the body of a request") from None
-    wanted = annotation(method, next(iter(signature.parameters.values())))
-    return next(iter(typing.get_args(wanted)), Any) if batched else wanted
 
 
 def whole_annotation(method: Method, parameter: inspect.Parameter) -> Any:
@@ -172,7 +122,8 @@ class Query:
     def takes(self, name: str) -> bool:
         return name in self.types or (self.takes_others and name not in self._reserved)
 
-    def arguments(self, query: dict[str, str | list[str]]) -> dict[str, Any]:
+    def arguments(self, query: dict[str, str | list[str]], filled: str | None = None) -> dict[str, Any]:
+        """`filled` names a parameter that has another source in this request."""
         arguments = {}
         for name, given in query.items():
             if not self.takes(name):
@@ -183,7 +134,7 @@ class Query:
                 raise BadInput(f'Parameter "{name}" is repeated')
             arguments[name] = values if is_list else values[0]
         for name in self.required:
-            if name not in arguments:
+            if name not in arguments and name != filled:
                 if not self.types[name][1]:
                     raise BadInput(f'Parameter "{name}" is missing')
                 arguments[name] = []
@@ -216,6 +167,8 @@ def _plain(value: Any) -> Any:
         return value.isoformat() if value == value else None  # pandas' NaT differs from itself
     if (is_numpy(value, "ndarray") or is_numpy(value, "generic")) and has_times(value.dtype):
         return _times(value)
+    if _is_pandas(value, "Series"):
+        return _labelled(value)
     if hasattr(value, "tolist"):
         return value.tolist()
     if dataclasses.is_dataclass(value):
@@ -224,9 +177,22 @@ def _plain(value: Any) -> Any:
         return value.model_dump(mode="json", by_alias=True)
     if isinstance(value, enum.Enum):
         return value.value
-    if type(value).__name__ == "DataFrame" and type(value).__module__.startswith("pandas"):
+    if _is_pandas(value, "DataFrame"):
         raise TypeError('it contains a DataFrame. Convert it, for example with to_dict("records")')
     raise TypeError(f"it contains an object of type {type(value).__name__}")
+
+
+def _is_pandas(value: Any, name: str) -> bool:
+    return any(each.__name__ == name and each.__module__.startswith("pandas") for each in type(value).__mro__)
+
+
+def _labelled(series: Any) -> dict[Any, Any]:
+    """Its labels tell what each value means, also after sorting or filtering."""
+    if series.index.nlevels > 1 or not series.index.is_unique:
+        raise TypeError("it contains a Series whose labels repeat or have several levels. Convert it, as with tolist()")
+    labels = series.index.tolist()
+    keys = (each if isinstance(each, str | int | float | None) else _plain(each) for each in labels)
+    return dict(zip(keys, series.tolist(), strict=True))
 
 
 def _times(value: Any) -> Any:

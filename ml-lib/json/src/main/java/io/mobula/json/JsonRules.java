@@ -10,7 +10,6 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.InputCoercionException;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
@@ -65,7 +64,20 @@ public final class JsonRules {
 
     /** Writes a value that Mobula reads again, such as an artifact. Unlike in an answer, a time keeps the name of its zone. */
     public static ObjectWriter writerForStorage() {
-        return JsonMapper.shared().writer().with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+        return Storage.MAPPER.writer();
+    }
+
+    /** Is loaded when the first value is stored. */
+    private static final class Storage {
+        static final JsonMapper MAPPER = JsonMapper.builder()
+                .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+                .addModule(Jackson2Annotations.refusal())
+                .build();
+    }
+
+    /** Forgets the classes that {@link #writerForStorage} has written. */
+    public static void clearStorageCaches() {
+        Storage.MAPPER.clearCaches();
     }
 
     /** For text that people and other programs write. */
@@ -94,7 +106,8 @@ public final class JsonRules {
                 .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 // Otherwise a date would drop a time of day, a local time its zone, and 20260301 would count days.
                 .defaultLeniency(false)
-                .annotationIntrospector(AnnotationIntrospector.pair(new YearPatterns(), new Jackson2Annotations()))
+                .annotationIntrospector(new YearPatterns())
+                .addModule(Jackson2Annotations.refusal())
                 .addModule(new SimpleModule("times").setDeserializerModifier(new MisreadTimes()))
                 .addModule(new SimpleModule()
                         .setDeserializerModifier(new MisreadTexts())

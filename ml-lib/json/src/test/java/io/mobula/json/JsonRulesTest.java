@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import java.io.ByteArrayOutputStream;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -25,11 +25,9 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -168,16 +166,30 @@ class JsonRulesTest {
     @JsonNaming
     record OfJackson2(int count) {}
 
+    record Card(@JsonSerialize String number) {}
+
+    record Wallet(Map<String, List<Card>> cards) {}
+
+    record OfBoth(
+            @JsonSerialize @tools.jackson.databind.annotation.JsonSerialize
+            int count) {}
+
     @Test
-    void anAnnotationOfJackson2IsNotIgnoredSilently() {
-        var log = new ByteArrayOutputStream();
-        var handler = new StreamHandler(log, new SimpleFormatter());
-        Logger logger = Logger.getLogger(JsonRules.class.getName());
-        logger.addHandler(handler);
-        var _ = ROUTES.write(new OfJackson2(1));
-        logger.removeHandler(handler);
-        handler.flush();
-        assertTrue(log.toString(UTF_8).contains("Use tools.jackson.databind.annotation.JsonNaming"));
+    void anAnnotationOfJackson2IsRefusedWhereItWouldBeIgnored() {
+        List<Executable> uses = List.of(
+                () -> ROUTES.write(new OfJackson2(1)),
+                () -> ROUTES.binder(OfJackson2.class).read("{\"count\":1}"),
+                () -> ROUTES.write(List.of(new Card("1234"))),
+                () -> JsonRules.writerForStorage().writeValueAsString(new Card("1234")),
+                () -> Jackson2Annotations.checkInput(ROUTES, OfJackson2[].class),
+                () -> Jackson2Annotations.checkOutput(ROUTES, Wallet.class));
+        for (Executable use : uses) {
+            String message =
+                    String.valueOf(assertThrows(RuntimeException.class, use).getMessage());
+            assertTrue(message.contains("Use tools.jackson.databind.annotation.Json"), message);
+        }
+        assertEquals(new Card("1"), ROUTES.binder(Card.class).read("{\"number\":\"1\"}"));
+        assertEquals("{\"count\":1}", new String(ROUTES.write(new OfBoth(1)), UTF_8));
     }
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")

@@ -120,16 +120,4 @@ final class JsonTensors {
         for (long i = 0; i < shape[depth]; i++) parts.add(nest(values, shape, depth + 1));
         return parts;
     }
-
-    /** Joins tensors of the same shape along their first dimension. */
-    static Tensor stack(List<Tensor> rows) {
-        Tensor first = rows.getFirst();
-        if (rows.size() == 1) return first;
-        long[] shape = first.shape();
-        shape[0] *= rows.size();
-        ByteBuffer all = ByteBuffer.allocate(
-                Math.toIntExact(rows.stream().mapToLong(Tensor::sizeBytes).sum()));
-        rows.forEach(row -> all.put(row.buffer()));
-        return Tensor.of(first.name(), first.datatype(), shape, all.array());
-    }
 }

@@ -13,14 +13,12 @@ import io.mobula.serve.spi.TensorValues;
 import io.mobula.train.feature.EncoderException;
 import io.mobula.train.feature.FeatureEncoder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
-/** Answers rows and inference requests with an ONNX model. Rows of equal shapes share a run, if the model allows it. */
+/** Answers rows and inference requests with an ONNX model. Each row runs alone: a model may mix the rows of a run, as dynamic quantization does, and neither its shapes nor samples show that. */
 final class OnnxModel implements OpenModel<List<Tensor>> {
     private final OnnxSession session;
     private final Optional<FeatureEncoder> encoder;
@@ -28,18 +26,12 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
     /** Whether the first dimension of all inputs counts rows. JSON then leaves it out. */
     private final boolean hasRows;
 
-    private final boolean takesBatches;
-    private final RowIndependence independence = new RowIndependence();
-
     OnnxModel(OnnxSession session, Optional<FeatureEncoder> encoder) {
         this.session = session;
         this.encoder = encoder;
         this.hasRows = !session.inputs.isEmpty()
                 && Math.abs(firstSize(session.inputs.getFirst())) == 1
                 && session.inputs.stream().allMatch(this::countsRows);
-        this.takesBatches = hasRows
-                && firstSize(session.inputs.getFirst()) == TensorSpec.ANY
-                && session.outputs.stream().allMatch(this::countsRows);
         encoder.ifPresent(this::check);
     }
 
@@ -103,51 +95,29 @@ final class OnnxModel implements OpenModel<List<Tensor>> {
 
     @Override
     public List<Map<String, Object>> predict(List<List<Tensor>> rows) {
-        boolean joins = takesBatches && independence.isAssumed();
-        var groups = new LinkedHashMap<Object, List<Integer>>();
-        var answers = new ArrayList<Map<String, Object>>();
-        for (int i = 0; i < rows.size(); i++) {
-            Object key = joins
-                    ? rows.get(i).stream()
-                            .map(input -> Arrays.toString(input.shape()))
-                            .toList()
-                    : i;
-            groups.computeIfAbsent(key, _ -> new ArrayList<>()).add(i);
-            answers.add(new LinkedHashMap<>());
-        }
-        for (List<Integer> group : groups.values()) {
-            List<Map<String, Object>> own =
-                    independence.answer(group.stream().map(rows::get).toList(), this::run);
-            for (int i = 0; i < group.size(); i++) answers.get(group.get(i)).putAll(own.get(i));
-        }
-        return answers;
+        return rows.stream().map(this::run).toList();
     }
 
-    private List<Map<String, Object>> run(List<List<Tensor>> rows) {
-        List<Map<String, Object>> answers = rows.stream()
-                .<Map<String, Object>>map(_ -> new LinkedHashMap<>())
-                .toList();
-        OnnxSession.Outputs outputs = session.run(IntStream.range(0, session.inputs.size())
-                .mapToObj(input -> JsonTensors.stack(
-                        rows.stream().map(row -> row.get(input)).toList()))
-                .toList());
+    private Map<String, Object> run(List<Tensor> row) {
+        var answer = new LinkedHashMap<String, Object>();
+        OnnxSession.Outputs outputs = session.run(row);
         for (Tensor output : outputs.tensors()) {
             boolean isByRow = hasRows
                     && session.outputs.stream()
                             .anyMatch(port -> port.spec().name().equals(output.name()) && countsRows(port));
             Object values = JsonTensors.write(output);
-            distribute(output.name(), isByRow ? (List<?>) values : List.of(values), answers);
+            answer.put(output.name(), isByRow ? onlyRow(output.name(), (List<?>) values) : values);
         }
-        outputs.maps().forEach((name, maps) -> distribute(name, hasRows ? maps : List.of(maps), answers));
-        return answers;
+        outputs.maps().forEach((name, maps) -> answer.put(name, hasRows ? onlyRow(name, maps) : maps));
+        return answer;
     }
 
-    private static void distribute(String output, List<?> values, List<Map<String, Object>> answers) {
-        if (values.size() != answers.size())
+    private static Object onlyRow(String output, List<?> values) {
+        if (values.size() != 1)
             throw new IllegalStateException(
-                    "Output \"%s\" has %d rows for %d rows of input. Give its first dimension a name of its own in the model"
-                            .formatted(output, values.size(), answers.size()));
-        for (int i = 0; i < values.size(); i++) answers.get(i).put(output, values.get(i));
+                    "Output \"%s\" has %d rows for one row of input. Give its first dimension a name of its own in the model"
+                            .formatted(output, values.size()));
+        return values.getFirst();
     }
 
     @Override

@@ -62,29 +62,29 @@ public final class PythonService {
                 source, target, arguments, Optional.of(folder.toAbsolutePath().normalize()), routes);
     }
 
-    /** Adds a route for POST requests. The method gets the JSON of the body, unless its parameter is annotated as {@code bytes}, {@code mobula.Media} or {@code mobula.Form}. */
+    /** Adds a {@link #route} for POST requests. The method gets the JSON of the body, unless its parameter is annotated as {@code bytes}, {@code mobula.Media} or {@code mobula.Form}. */
     public PythonService post(String path, String method) {
-        return with(PythonRoute.of("POST", path, Style.SINGLE, method));
+        return with(new PythonRoute("POST", path, Style.SINGLE, method));
     }
 
     /** Adds a route like {@link #post}, whose method takes a list of inputs and returns one result for each. */
     public PythonService postBatched(String path, String method) {
-        return with(PythonRoute.of("POST", path, Style.BATCH, method));
+        return with(new PythonRoute("POST", path, Style.BATCH, method));
     }
 
     /** Adds a route like {@link #post}, whose method is a generator. It is closed when the client leaves. */
     public PythonService postStream(String path, String method) {
-        return with(PythonRoute.of("POST", path, Style.STREAM, method));
+        return with(new PythonRoute("POST", path, Style.STREAM, method));
     }
 
-    /** Adds a route for GET requests. The parameters of the query are the method's keyword arguments. */
+    /** Adds a {@link #route} for GET requests. The parameters of the query are the method's keyword arguments. */
     public PythonService get(String path, String method) {
-        return with(PythonRoute.of("GET", path, Style.SINGLE, method));
+        return with(new PythonRoute("GET", path, Style.SINGLE, method));
     }
 
     /** Adds a route like {@link #get}, whose method is a generator. */
     public PythonService getStream(String path, String method) {
-        return with(PythonRoute.of("GET", path, Style.STREAM, method));
+        return with(new PythonRoute("GET", path, Style.STREAM, method));
     }
 
     /**
@@ -93,12 +93,12 @@ public final class PythonService {
      * @param methodAndPath such as {@code PUT /items/{id}}. A path alone takes all methods
      */
     public PythonService route(String methodAndPath, String method) {
-        return with(PythonRoute.of(PythonRoute.WHOLE, methodAndPath, Style.SINGLE, method));
+        return with(new PythonRoute(PythonRoute.WHOLE, methodAndPath, Style.SINGLE, method));
     }
 
     /** Adds a route like {@link #route}, whose method is a generator. */
     public PythonService routeStream(String methodAndPath, String method) {
-        return with(PythonRoute.of(PythonRoute.WHOLE, methodAndPath, Style.STREAM, method));
+        return with(new PythonRoute(PythonRoute.WHOLE, methodAndPath, Style.STREAM, method));
     }
 
     private PythonService with(PythonRoute route) {

@@ -164,6 +164,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                 Stream.concat(Facts.entryFor(options.keyRule()), Facts.asyncEntry(options.asyncTimeout));
         List<Facts.Path> paths = Stream.concat(httpPaths(), entries).toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
+        for (int i = 0; i < specs.size(); i++) RouteTypes.check(routes.get(i), specs.get(i), type);
         Optional<ModelSignature> model =
                 routes.stream().flatMap(route -> route.model().stream()).findFirst();
         var facts =

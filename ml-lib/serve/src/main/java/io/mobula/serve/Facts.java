@@ -48,6 +48,10 @@ record Facts(
             return RouteKey.parse(path);
         }
 
+        Path withKey(String key) {
+            return new Path(key, batched, streamed);
+        }
+
         /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
         boolean isOfRevision5() {
             String url = key().path();
@@ -147,11 +151,12 @@ record Facts(
         return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
     }
 
-    /** The route with this key, if a run can keep its answer. Only the stream of a server is collected. */
+    /** The route that answers this key, if a run can keep its answer. Only the stream of a server is collected. */
     Optional<Path> submittableRoute(String key) {
         return routes.stream()
-                .filter(route -> route.path.equals(key))
+                .filter(route -> route.key().answers(RouteKey.parse(key)))
                 .filter(route -> !route.streamed || route.key().kind().isOfServer())
+                .map(route -> route.withKey(key))
                 .findFirst();
     }
 

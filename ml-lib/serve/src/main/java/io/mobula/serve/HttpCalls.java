@@ -118,8 +118,14 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         RouteKey.Kind kind = key.kind();
         if (kind.isOfServer())
             return new Catalog.Target(this, key, (request, exchange) -> forward(key, Demands.NONE, request, exchange));
-        return new Catalog.Target(
-                this, route.key(), (request, exchange) -> call(route, input(kind, request), request, exchange));
+        return new Catalog.Target(this, key, (request, exchange) -> {
+            RouteKey sent = key.forRequest(request);
+            call(
+                    sent.kind() == kind ? route : route.withKey(sent.text()),
+                    input(sent.kind(), request),
+                    request,
+                    exchange);
+        });
     }
 
     @Override
@@ -185,12 +191,13 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         Facts facts = deployment.facts();
         Optional<Duration> limit = facts.asyncTimeout();
         if (limit.isEmpty() || facts.submittableRoute(route.text()).isEmpty()) return Optional.empty();
+        RouteKey sent = route.forRequest(request);
         Optional<byte[]> input = route.kind().isOfServer()
                 ? toServer(route).submitted(request, exchange)
-                : Optional.of(input(route.kind(), request));
+                : Optional.of(input(sent.kind(), request));
         return input.map(bytes -> new SubmittedRequest(
                 name(),
-                route.text(),
+                sent.text(),
                 bytes,
                 deployment.keys.addKey(demands, request).key().map(RoutingKey::text),
                 limit.get(),

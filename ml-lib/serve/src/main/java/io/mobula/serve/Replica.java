@@ -3,7 +3,6 @@ package io.mobula.serve;
 import io.mobula.api.ActorCall;
 import io.mobula.api.Emitter;
 import io.mobula.api.Secret;
-import io.mobula.api.spi.Body;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.Batches.Repeat;
@@ -12,7 +11,6 @@ import io.mobula.serve.core.Vitals;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.openai.TokenFigures;
-import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.DecodingMemory;
 import io.mobula.serve.replica.Failures;
 import io.mobula.serve.replica.JsonStream;
@@ -35,9 +33,7 @@ import io.mobula.serve.util.Sneaky;
 import io.mobula.workflow.container.PinnedImage;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -70,8 +66,7 @@ final class Replica implements AutoCloseable {
     private final String node;
     private final Object user;
     private final LocalFiles files;
-    private final Map<String, JsonRoute> routes = new HashMap<>();
-    private final Map<String, JsonStream> streams = new HashMap<>();
+    private final ReplicaRoutes routes;
     private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
     private final AtomicBoolean finished = new AtomicBoolean();
     private final RunningCalls running;
@@ -120,14 +115,7 @@ final class Replica implements AutoCloseable {
                     image);
             this.user = UserObjects.create(blueprints, context, loader);
             this.memory = UserObjects.memoryOf(user, limits.maxMemoryBytes());
-            for (RouteSpec spec : blueprints.routes()) {
-                Body body = spec.body().body(loader);
-                if (spec instanceof RouteSpec.Streamed stream)
-                    streams.put(spec.path(), JsonStream.of(stream.path(), stream.input(), body, user));
-                else routes.put(spec.path(), JsonRoute.of(spec, body.as(Route.class), user));
-            }
-            routes.put(
-                    OpenApiDocument.KEY, new RouteDocument(blueprints.deployment(), blueprints.routes(), user, loader));
+            this.routes = new ReplicaRoutes(blueprints, user, loader);
         } catch (Exception | Error e) {
             files.release();
             throw e;
@@ -149,7 +137,7 @@ final class Replica implements AutoCloseable {
      */
     Answer serve(String path, int headerBytes, byte[] body) {
         return metered(1, answer -> failures(List.of(answer)), () -> {
-            JsonRoute route = routes.get(path);
+            JsonRoute route = routes.route(path);
             return route == null ? unknownRoute(path) : serve(path, route, headerBytes, body);
         });
     }
@@ -172,7 +160,7 @@ final class Replica implements AutoCloseable {
     /** Answers inference requests, with one answer for each in the same order. */
     List<Answer> serveInferences(List<InferCalls.Call> calls, Repeat repeat) {
         return metered(calls.size(), Replica::failures, () -> {
-            if (routes.get(RouteSpec.Inference.PATH) instanceof JsonRoute.Inference route)
+            if (routes.route(RouteSpec.Inference.PATH) instanceof JsonRoute.Inference route)
                 return new InferCalls(route, repeat).answer(calls);
             return calls.stream()
                     .map(_ -> unknownRoute(RouteSpec.Inference.PATH))
@@ -184,7 +172,7 @@ final class Replica implements AutoCloseable {
     void serveStream(String path, byte[] body, Emitter<Object> out) {
         Optional<Answer> failure = metered(
                 RunningCalls.Kind.STREAM, 1, last -> failures(last.stream().toList()), () -> {
-                    JsonStream route = streams.get(path);
+                    JsonStream route = routes.stream(path);
                     if (route == null) return Optional.of(unknownRoute(path));
                     long decoded = DecodingMemory.decodedBytes(path, body, body.length);
                     if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return Optional.of(tooLarge(decoded));
@@ -216,7 +204,7 @@ final class Replica implements AutoCloseable {
     /** Answers a batch of HTTP requests, with one answer for each body in the same order. */
     List<Answer> serveBatch(String path, List<byte[]> bodies, Repeat repeat) {
         return metered(bodies.size(), Replica::failures, () -> {
-            JsonRoute route = routes.get(path);
+            JsonRoute route = routes.route(path);
             if (route == null)
                 return bodies.stream().map(_ -> unknownRoute(path)).toList();
             long decoded = 0;

@@ -156,7 +156,9 @@ final class Versions {
     private static void refuseMissingRoutes(Facts candidate, Facts served) {
         for (RouteKey key : served.keys()) {
             String path = key.text();
-            if (candidate.keys().contains(key) && candidate.streams(path) == served.streams(path)) continue;
+            if (candidate.keys().stream()
+                    .anyMatch(own -> own.answers(key) && candidate.streams(own.text()) == served.streams(path)))
+                continue;
             throw new ServeException(
                     Code.ROUTE_MISSING,
                     "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.replica.JsonInput;
@@ -193,6 +194,14 @@ class JsonRouteTest {
     @Test
     void aMissingFieldThatNobodyNeedsIsAllowed() {
         assertEquals("200 \"ok\"", text(send(_ -> "ok", House.class, house(""))));
+    }
+
+    record Named(@JsonProperty(required = true) String name) {}
+
+    @Test
+    void aRequiredFieldIsRefusedIfItIsMissing() {
+        String answer = text(send(_ -> "ok", Named.class, "{}"));
+        assertTrue(answer.startsWith("400 ") && answer.contains("name"), answer);
     }
 
     @Test

@@ -78,6 +78,18 @@ class RolloutTest extends ServeFixture {
     }
 
     @Test
+    void versionsWhoseRoutesTakeOtherPartsOfARequestAnswerSideBySide() throws Exception {
+        Deployment<Adder> whole = serve.deployment("adder", Adder.class)
+                .post("/add", WebRequest.class, (adder, request) -> adder.add(request.json(Point.class)));
+        adding(Adder::add).deploy(() -> new Adder(1));
+        whole.canary(50).deploy(() -> new Adder(2));
+        assertEquals(Set.of(sumOf(1), sumOf(2)), answers());
+        serve.promote("adder");
+        adding(Adder::add).canary(50).deploy(() -> new Adder(3));
+        assertEquals(Set.of(sumOf(2), sumOf(3)), answers());
+    }
+
+    @Test
     void versionNumbersOnlyGrowUntilTheDeploymentIsRemoved() {
         adding(Adder::add).deploy(() -> new Adder(1));
         adding(Adder::add).canary(10).deploy(() -> new Adder(2));

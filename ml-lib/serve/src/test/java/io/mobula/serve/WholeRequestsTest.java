@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -296,6 +297,29 @@ class WholeRequestsTest extends SharedServeFixture {
         assertHas("400 ", ask("PATCH /items/7?id=8", "{}"));
         assertHas("200 ", ask("PATCH /items/7?id=7&name=a&other=1", "{\"name\":\"a\"}"));
         assertHas("400 {\"error\":\"This route reads no body", ask("GET /items/7?name=a", "{\"name\":\"b\"}"));
+    }
+
+    record Scaled(int x, @Nullable Integer scale) {}
+
+    @Test
+    void aPathWithoutParametersRefusesThemToo() throws Exception {
+        serve.deployment("scaled", Object.class)
+                .post("/scaled", Scaled.class, (_, input) -> input.x())
+                .get("/scaled", Scaled.class, (_, input) -> input.x())
+                .postBatched("/scaled/all", Scaled.class, (_, inputs) -> inputs)
+                .<Scaled, Integer>postStream("/scaled/stream", Scaled.class, (_, input, out) -> out.emit(input.x()))
+                .deploy(Object::new);
+        try {
+            for (String path : List.of("/scaled", "/scaled/all", "/scaled/stream")) {
+                assertHas(
+                        "400 {\"error\":\"This route does not read the query",
+                        ask("POST " + path + "?scale=10", "{\"x\":2}"));
+                assertHas("200 ", ask("POST " + path + "?other=1", "{\"x\":2}"));
+            }
+            assertHas("400 {\"error\":\"This route reads no body", ask("GET /scaled?x=2", "{\"scale\":10}"));
+        } finally {
+            serve.remove("scaled");
+        }
     }
 
     @Test

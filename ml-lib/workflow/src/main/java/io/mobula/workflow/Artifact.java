@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A small handle of a value or a file in an {@link ArtifactStore}. Steps return and capture it in place of the contents.
@@ -97,7 +96,7 @@ public final class Artifact<T> {
 
         static {
             JobEnd.always(RULES.mapper()::clearCaches);
-            JobEnd.always(JsonMapper.shared()::clearCaches); // it writes the artifacts
+            JobEnd.always(JsonRules::clearStorageCaches); // it writes the artifacts
         }
     }
 

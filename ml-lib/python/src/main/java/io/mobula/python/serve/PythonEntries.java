@@ -67,7 +67,7 @@ public final class PythonEntries implements EntryReader<PythonModel> {
         var routes = new ArrayList<PythonRoute>();
         for (RouteKind kind : ROUTES) {
             for (YamlNode.Field field : fields(entry, kind.key)) {
-                var route = PythonRoute.of(
+                var route = new PythonRoute(
                         kind.httpMethod,
                         field.key().text(),
                         kind.style,

@@ -18,12 +18,7 @@ interface PythonObject extends PythonModel, ScalingMetric {
     /** The result of Python's {@code Replica.bodies}. */
     Map<?, ?> bodies();
 
-    /** {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
-    default String bodyOf(PythonRoute route) {
-        return String.valueOf(bodies().get(route.style() + " " + route.method()));
-    }
-
-    /** The parts of a whole request that a method takes: {@code REQUEST}, {@code QUERY}, and {@code BODY} followed by the {@linkplain #bodyOf kind of the body}. */
+    /** The parts of a request that a method takes: {@code REQUEST}, {@code QUERY}, {@code OPTIONAL} if the body may be absent, and {@code BODY} followed by {@code JSON}, {@code BYTES}, {@code MEDIA} or {@code FORM}. */
     default List<String> partsOf(PythonRoute route) {
         return List.of(String.valueOf(bodies().get(route.methodAndPath())).split(" ", -1));
     }

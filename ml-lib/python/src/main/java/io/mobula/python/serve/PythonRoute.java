@@ -24,14 +24,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A route to a method of a Python object. A POST route takes any body, because only the worker knows what the method wants.
+ * A route to a method of a Python object. It takes the whole request, because only the worker knows what the method wants.
  *
  * <p>Stored deployments refer to this record and to the methods in {@link #addTo} by their names.
  *
  * @param httpMethod {@code GET} or {@code POST}; or {@value #WHOLE}, and then the path is a text such as {@code PUT /items/{id}}
  */
 public record PythonRoute(String httpMethod, String path, Style style, String method) {
-    /** Stands for the method of a route whose replica gets the whole request. */
+    /** Stands for the method of a route whose path names it. */
     public static final String WHOLE = "WHOLE";
 
     private static final JsonInput ANY_JSON = new JsonInput(Object.class);
@@ -42,23 +42,22 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
         STREAM
     }
 
-    /** Only the whole request has the parameters of a path. The method of a batch takes none. */
-    public static PythonRoute of(String httpMethod, String path, Style style, String method) {
-        return !httpMethod.equals(WHOLE) && style != Style.BATCH && path.startsWith("/") && RouteKey.hasParameter(path)
-                ? new PythonRoute(WHOLE, httpMethod + " " + path, style, method)
-                : new PythonRoute(httpMethod, path, style, method);
-    }
-
     /** As {@link RouteKey#methodAndPath}. */
     String methodAndPath() {
         if (!httpMethod.equals(WHOLE)) return httpMethod + " " + path;
         return path.startsWith("/") ? RouteKey.ANY + " " + path : path;
     }
 
+    /** A stored path without parameters may have any characters. */
+    private RouteKey key() {
+        return httpMethod.equals(WHOLE)
+                ? RouteKey.of(path, WebRequest.class)
+                : RouteKey.of(httpMethod, path, Map.class);
+    }
+
     /** The route as Python's {@code Replica} gets it. */
     List<Object> setting() {
-        if (!httpMethod.equals(WHOLE)) return List.of(method, httpMethod, style.name(), methodAndPath(), List.of());
-        RouteKey key = RouteKey.of(path, WebRequest.class);
+        RouteKey key = key();
         String source = key.method().equals(RouteKey.ANY) ? "REQUEST" : key.readsQuery() ? "QUERY" : "BODY";
         return List.of(
                 method, source, style.name(), methodAndPath(), key.template().names());
@@ -66,39 +65,33 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
 
     /** Failure: {@code IllegalArgumentException} if the path is not allowed, or taken. */
     public Deployment<PythonModel> addTo(Deployment<PythonModel> deployment) {
-        if (httpMethod.equals(WHOLE))
-            return style == Style.STREAM
-                    ? deployment.routeStream(path, WebRequest.class, this::stream)
-                    : deployment.route(path, WebRequest.class, this::answer);
-        if (httpMethod.equals("GET"))
-            return style == Style.STREAM
-                    ? deployment.getStream(path, Map.class, this::stream)
-                    : deployment.get(path, Map.class, this::answer);
+        String route = httpMethod.equals(WHOLE) || !path.startsWith("/") ? path : methodAndPath();
         return switch (style) {
-            case SINGLE -> deployment.post(path, Media.class, this::answer);
-            case BATCH -> deployment.postBatched(path, Media.class, this::answerAll);
-            case STREAM -> deployment.postStream(path, Media.class, this::stream);
+            case SINGLE -> deployment.route(route, WebRequest.class, this::answer);
+            case BATCH -> deployment.postBatched(path, WebRequest.class, this::answerAll);
+            case STREAM -> deployment.routeStream(route, WebRequest.class, this::stream);
         };
     }
 
     private Object answer(PythonModel model, Object input) throws InterruptedException {
         var process = (PythonObject) model;
-        return process.results(message(process, input), _ -> {}).getFirst();
+        return process.results(message(List.of(piecesOf(process, input))), _ -> {})
+                .getFirst();
     }
 
     private void stream(PythonModel model, Object input, Emitter<Object> out) throws InterruptedException {
         var process = (PythonObject) model;
-        var _ = process.results(message(process, input), out::emit);
+        var _ = process.results(message(List.of(piecesOf(process, input))), out::emit);
     }
 
     /** A malformed body gets its answer here, so that the others need not run again. */
-    private List<Object> answerAll(PythonModel model, List<Media> bodies) throws InterruptedException {
+    private List<Object> answerAll(PythonModel model, List<?> requests) throws InterruptedException {
         var process = (PythonObject) model;
-        var inputs = new ArrayList<List<Form.Part>>();
+        var inputs = new ArrayList<Pieces>();
         var refusals = new ArrayList<Optional<Answer>>();
-        for (Media body : bodies) {
+        for (Object request : requests) {
             try {
-                inputs.add(parts(process.bodyOf(this), body));
+                inputs.add(piecesOf(process, request));
                 refusals.add(Optional.empty());
             } catch (BadRequest | WrongMediaType refused) {
                 refusals.add(Optional.of(Failures.of(path, refused)));
@@ -111,20 +104,34 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
                 .toList();
     }
 
-    private List<byte[]> message(PythonObject process, Object input) {
-        if (input instanceof WebRequest request) return wholeMessage(process, request);
-        if (input instanceof Media body) return message(List.of(parts(process.bodyOf(this), body)));
-        return List.of(ReplicaProcess.head(style.name(), method, input));
+    /**
+     * The parts of one request that the method takes.
+     *
+     * @param given the argument of Python's {@code Binding.arguments}
+     * @param contents the bytes of the body's parts, and then those of a {@code WebRequest}
+     */
+    private record Pieces(Map<String, Object> given, List<byte[]> contents) {}
+
+    /** @param input stored deployments may have routes that take only the body, or only the query */
+    private Pieces piecesOf(PythonObject process, Object input) {
+        return switch (input) {
+            case WebRequest request -> piecesOf(process.partsOf(this), request);
+            case Media body ->
+                piecesOf(
+                        process.partsOf(this),
+                        WebRequest.of(httpMethod, path)
+                                .withHeaders(Map.of("content-type", List.of(body.type())))
+                                .withBody(body.bytes()));
+            default -> new Pieces(Map.of("path", Map.of(), "query", input), List.of());
+        };
     }
 
-    /** The worker gets only the parts of the request that the method takes. The body of a {@code WebRequest} is the last piece. */
-    private List<byte[]> wholeMessage(PythonObject process, WebRequest request) {
-        List<String> wanted = process.partsOf(this);
+    private static Pieces piecesOf(List<String> wanted, WebRequest request) {
         var given = new LinkedHashMap<String, Object>();
         var contents = new ArrayList<byte[]>();
         given.put("path", request.pathParameters());
-        if (wanted.contains("QUERY")) given.put("query", request.query(Map.class));
-        if (wanted.contains("BODY")) {
+        if (wanted.contains("QUERY") && !request.rawQuery().isEmpty()) given.put("query", request.query(Map.class));
+        if (wanted.contains("BODY") && !(wanted.contains("OPTIONAL") && request.body().length == 0)) {
             List<Form.Part> parts = parts(wanted.getLast(), request.media());
             given.put("body", heads(parts));
             parts.forEach(part -> contents.add(part.content().bytes()));
@@ -133,8 +140,7 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
             given.put("request", List.of(request.method(), request.rawPath(), request.rawQuery(), request.headers()));
             contents.add(request.body());
         } else if (wanted.contains("QUERY") && !wanted.contains("BODY")) RouteKey.refuseUnreadBody(request);
-        contents.addFirst(ReplicaProcess.head(style.name(), method, List.of(methodAndPath(), given)));
-        return contents;
+        return new Pieces(given, contents);
     }
 
     private static List<List<@Nullable String>> heads(List<Form.Part> parts) {
@@ -146,11 +152,15 @@ public record PythonRoute(String httpMethod, String path, Style style, String me
                 .toList();
     }
 
-    private List<byte[]> message(List<List<Form.Part>> inputs) {
-        var heads = inputs.stream().map(PythonRoute::heads).toList();
-        var pieces = new ArrayList<>(List.of(ReplicaProcess.head(style.name(), method, heads)));
-        inputs.forEach(parts -> parts.forEach(part -> pieces.add(part.content().bytes())));
-        return pieces;
+    private List<byte[]> message(List<Pieces> requests) {
+        var heads = new ArrayList<Object>(List.of(methodAndPath()));
+        var message = new ArrayList<byte[]>();
+        for (Pieces request : requests) {
+            heads.add(request.given());
+            message.addAll(request.contents());
+        }
+        message.addFirst(ReplicaProcess.head(style.name(), method, heads));
+        return message;
     }
 
     /** Checks a body by the rules of Java's routes. One that is not a form travels as a single part. */

@@ -1,6 +1,7 @@
 package io.mobula.python.values;
 
 import io.mobula.api.Ref;
+import io.mobula.json.Jackson2Annotations;
 import io.mobula.python.PythonValue;
 import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.Content;
@@ -24,6 +25,7 @@ final class JavaTypes {
     static final JsonMapper MAPPER = JsonMapper.builder(ValueWriter.JSON.copy())
             .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
             .addModule(module())
+            .addModule(Jackson2Annotations.refusal())
             .build();
 
     static {

@@ -263,7 +263,6 @@ class PythonReplicaTest extends ServingFixture {
     @CsvSource(delimiter = '|', textBlock = """
             hlaf    | Shop has no method hlaf. Its methods: about,
             letters | The method letters is a generator: list it under post-stream
-            about   | The method about() must take one argument
             """)
     void aMethodThatDoesNotFitFailsTheDeploy(String method, String expected) {
         ServeException refused = assertThrows(

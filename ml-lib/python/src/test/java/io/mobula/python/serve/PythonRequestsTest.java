@@ -41,8 +41,11 @@ class PythonRequestsTest extends ServingFixture {
                 post:
                   /files/{name}: upload
                   /plain: kind
+                  /scaled: scaled
+                  /twice: twice
                 post-batched:
                   /batch/{shard}: created
+                  /kinds: kinds
                 route:
                   PUT /notes/{id}: put
                   DELETE /notes/{id}: remove
@@ -80,11 +83,20 @@ class PythonRequestsTest extends ServingFixture {
             PATCH /app/%E6%97%A5/a%2Fb?x=%C3%A4&x= | [1] | 200 ["PATCH","日/a/b",{"x":["ä",""]},[1],null]
             GET /notes/7                    | {"top":2} | 400 {"error":"This route reads no body
             POST /act/7?force=true          | ''      | 200 [7,true]
-            POST /act/7                     | {"force":false} | 400 {"error":"This route reads no body
+            POST /act/7                     | {"force":false} | 400 {"error":"The body does not fit
             PATCH /app/a                    | NaN     | 400 {"error":"The body is not JSON
             POST /typed                     | {"id":1,"tags":[]} | 200 "Note"
             POST /typed                     | {"id":1} | 400 {"error":"Field \\"tags\\" is missing
-            POST /plain                     | {"id":1} | 200 "dict"
+            POST /plain                     | {"id":1,"tags":[]} | 200 "Note"
+            POST /scaled?scale=10           | [2]     | 200 [20.0]
+            POST /scaled                    | ["2"]   | 400 {"error":"Field \\"[0]\\" does not fit
+            POST /twice                     | 2.5     | 200 5.0
+            POST /twice?size=2              | ''      | 200 4.0
+            POST /twice?size=2              | 3       | 400 {"error":"Parameter \\"size\\" is the body
+            POST /kinds                     | {"id":1,"tags":[]} | 200 "Note"
+            POST /kinds                     | {"id":1} | 400 {"error":"Field \\"tags\\" is missing
+            POST /kinds?top=2               | {"id":1,"tags":[]} | 400 {"error":"Parameter \\"top\\" cannot be set
+            PUT /notes/7                    | {"id":8} | 400 {"error":"The path gives \\"id\\" a value
             POST /batch/1                   | 5       | 201 5
             GET /header?name=X-A&value=b    | ''      | 200 "a,b"
             GET /header?name=Content-Type&value=text/csv | '' | 200 a,b
@@ -135,11 +147,11 @@ class PythonRequestsTest extends ServingFixture {
     @CsvSource(delimiter = '|', textBlock = """
             PUT /x | two_bodies | A request cannot fill the parameter second
             /x     | remove     | needs a parameter of type WebRequest
-            ''     | anything   | takes a WebRequest: list it under route
+            ''     | act        | must take one argument
             """)
     void aMethodThatDoesNotFitItsRouteFailsTheDeploy(String route, String method, String message) {
         var notes = Python.project(CODE, "python3").service("notes:Notes");
-        var service = route.isEmpty() ? notes.get("/x", method) : notes.route(route, method);
+        var service = route.isEmpty() ? notes.postBatched("/x", method) : notes.route(route, method);
         String failure = assertThrows(
                         ServeException.class, () -> service.deploy(serve.deployment("misfit", PythonModel.class)))
                 .getMessage();

@@ -141,6 +141,22 @@ public record RouteKey(Kind kind, String method, String path) {
         return method + " " + path;
     }
 
+    /** The key under which a listener sends this request. If the request has a part that the route does not read, the replica gets that part too, and can refuse it. */
+    public RouteKey forRequest(Request request) {
+        boolean hasMore =
+                kind == Kind.JSON ? !request.query().isEmpty() : kind == Kind.QUERY && request.body().length > 0;
+        return hasMore && PathTemplate.isLiteral(path) ? new RouteKey(Kind.TYPED, method, path) : this;
+    }
+
+    /** Whether this route can answer requests that were sent under another key: by {@link #forRequest}, or for another version of the deployment. */
+    public boolean answers(RouteKey sent) {
+        return methodAndPath().equals(sent.methodAndPath())
+                && (kind == sent.kind
+                        || ((kind.isPacked() || sent.kind.isPacked())
+                                && !kind.isOfServer()
+                                && !sent.kind.isOfServer()));
+    }
+
     public PathTemplate template() {
         return kind.isPacked() ? PathTemplate.parse(path) : PathTemplate.literal(path);
     }

@@ -1,8 +1,10 @@
 package io.mobula.serve.replica;
 
+import io.mobula.json.Jackson2Annotations;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
 import io.mobula.run.reuse.JobEnd;
+import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -15,6 +17,12 @@ public final class Json {
     }
 
     private Json() {}
+
+    /** See {@link Jackson2Annotations}. */
+    public static void checkAnnotations(Type input, Type result) {
+        Jackson2Annotations.checkInput(RULES, input);
+        Jackson2Annotations.checkOutput(RULES, result);
+    }
 
     /**
      * Writes a value as JSON.
