@@ -1,6 +1,6 @@
 """Tells the node which files of its copy this worker appends to, so that the lines of all nodes are joined.
 
-Once a file is closed, the kernel no longer knows how it was opened. So the worker leaves a note for `KnownLogs` in Java:
+Once a file is closed, the kernel no longer knows how it was opened. So a note tells `KnownLogs` in Java:
 a link that is named after the file's path, and whose target is the size at which the appending began.
 """
 
