@@ -88,6 +88,12 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
         clients.remove(new Link(this, number, false).self()).close();
     }
 
+    /** The program takes no further change, and answers no question. */
+    void killProgram() {
+        hasEnded = true;
+        server.close();
+    }
+
     void endExecutors() {
         clients.values().forEach(FileClient::close);
         clients.clear();
