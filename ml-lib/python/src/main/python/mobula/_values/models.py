@@ -28,6 +28,6 @@ def is_folder_address(checkpoint: object) -> bool:
 def refuse_folder_address(model: object) -> None:
     if is_folder_address(model):
         raise TypeError(
-            "The model is a checkpoint folder that expires with its sweep. Fetch it with copy_checkpoint, and give"
+            "The model only names a checkpoint folder of a sweep. Fetch it with copy_checkpoint, and give"
             " the deployment the path of the copy"
         )

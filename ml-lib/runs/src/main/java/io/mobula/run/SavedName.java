@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record SavedName(String workflow, Optional<Step> step) {
     /** The key of all runs that belong to no step. */
-    static final String SHARED_KEY = "library";
+    static final String SHARED_KEY = RunSummary.Identity.LIBRARY_KEY;
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._-]{1,90}");
     private static final int MOST_KEY_CHARS = 200;
@@ -31,8 +31,7 @@ public record SavedName(String workflow, Optional<Step> step) {
 
     /** Whether the run is a saved sweep or training run that belongs to no step. Its key means nothing to users. */
     public static boolean isShared(RunSummary.Identity run) {
-        return run.key().equals(SHARED_KEY)
-                && (run.workflow().startsWith("sweep.") || run.workflow().startsWith("train."));
+        return run.isSavedByName();
     }
 
     public SavedName in(Step owner) {

@@ -19,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -254,6 +255,31 @@ class SweepFilesTest {
         assertEquals(List.of(), grid(1).changes(mobula, "s", code));
         Files.writeString(data.resolve("2.csv"), "3");
         assertTrue(grid(1).changes(mobula, "s", code).getFirst().endsWith("the folder " + data + " has changed"));
+    }
+
+    @Test
+    void anEditOfACapturedFolderAfterTheEndOfTheProgramIsAChange() throws Exception {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        Path rows = Files.writeString(data.resolve("rows.csv"), "1");
+        Trainable<Config, Epoch> code = (config, trial) -> {
+            if (config.width() == 2) new CountDownLatch(1).await();
+            trial.report(new Epoch(0, (double) Files.size(data.resolve("rows.csv"))));
+        };
+        var secondStarted = new CountDownLatch(2);
+        var _ = grid(1, 2)
+                .concurrency(1)
+                .listener(event -> {
+                    if (event instanceof SweepEvent.Started) secondStarted.countDown();
+                })
+                .resume()
+                .start(mobula, "s", code);
+        secondStarted.await();
+        close();
+        open();
+
+        Files.setLastModifiedTime(
+                Files.writeString(rows, "22"), FileTime.fromMillis(System.currentTimeMillis() + 60_000));
+        assertTrue(refusal(grid(1, 2), code).contains("the folder " + data + " has changed"));
     }
 
     @Test

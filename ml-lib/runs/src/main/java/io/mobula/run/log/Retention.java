@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 
-/** Limits for ended runs: one is deleted when it is older than {@code age}, or when newer ones fill {@code sizeBytes}. */
+/**
+ * Limits for ended runs: one is deleted when it is older than {@code age}, or when newer ones fill {@code sizeBytes}. A
+ * sweep or training run that is saved under its name stays and does not count, because it may hold the only copy of a model.
+ */
 @StoredRecord(26)
 public record Retention(@Field(1) Duration age, @Field(2) long sizeBytes) {
     public static final Duration MAX_CLEANUP_INTERVAL = Duration.ofHours(1);
@@ -46,7 +49,8 @@ public record Retention(@Field(1) Duration age, @Field(2) long sizeBytes) {
                         Streams.DATA.of(),
                         stream -> sizes.merge(stream.name().split("/", -1)[1], stream.sizeBytes(), Long::sum));
         List<RunStore.Stored> newestFirst = runs.stream()
-                .filter(run -> run.summary().state().hasEnded())
+                .filter(run -> run.summary().state().hasEnded()
+                        && !run.summary().identity().isSavedByName())
                 .sorted(Comparator.comparingLong(run -> -run.summary().changedMillis()))
                 .toList();
         var codeBytes = new HashMap<String, Long>();

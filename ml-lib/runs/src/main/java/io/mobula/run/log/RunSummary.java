@@ -37,8 +37,16 @@ public record RunSummary(
             @Field(2) long number,
             @Field(3) String key,
             @Field(4) long startedMillis) {
+        /** The key of the saved sweeps and training runs that belong to no step. */
+        public static final String LIBRARY_KEY = "library";
+
         public String id() {
             return workflow + "-" + number;
+        }
+
+        /** Whether it is a sweep or a training run that programs find by its name. */
+        public boolean isSavedByName() {
+            return key.equals(LIBRARY_KEY) && (workflow.startsWith("sweep.") || workflow.startsWith("train."));
         }
     }
 

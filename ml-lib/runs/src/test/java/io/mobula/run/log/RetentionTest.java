@@ -85,6 +85,18 @@ class RetentionTest {
     }
 
     @Test
+    void aSweepThatIsSavedUnderItsNameStaysAndTakesNoRoomFromOtherRuns() {
+        var saved = new RunSummary.Identity("sweep.saved", 1, RunSummary.Identity.LIBRARY_KEY, 0);
+        var change = new Transaction();
+        RunStore.setSummary(change, new RunSummary(saved, "program", State.SUCCEEDED, NOW_MILLIS - 1, ""));
+        journal.commit(change);
+        fill(Streams.EVENTS.of(saved.id()), 1_000);
+        addEnded("nightly", Duration.ofDays(2), 100);
+        assertEquals(List.of("nightly", "sweep.saved"), kept(MONTH, 100));
+        assertEquals(List.of("sweep.saved"), kept(Duration.ZERO, 0));
+    }
+
+    @Test
     void theOldestRunsGoWhenNewerOnesFillTheRoom() {
         addEnded("a", Duration.ofDays(3), 100);
         addEnded("b", Duration.ofDays(2), 200);

@@ -4,6 +4,8 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.run.AttachedRuns;
+import io.mobula.run.RunLease;
+import io.mobula.run.UnsavedRuns;
 import io.mobula.run.log.RunData;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
@@ -21,6 +23,9 @@ import java.util.function.Supplier;
 public record FoundRun(Mobula mobula, AttachedRuns runs, RunData data, RunSummary whenFound) {
     private static final Duration POLL = Duration.ofMillis(100);
 
+    /** The progress log may lack the events of this last time. */
+    private static final Duration PROGRESS_LAG = Duration.ofSeconds(5);
+
     public String id() {
         return data.id();
     }
@@ -28,6 +33,17 @@ public record FoundRun(Mobula mobula, AttachedRuns runs, RunData data, RunSummar
     /** Whether the cluster was steering the run when it was found. */
     public boolean runsDetached() {
         return !AttachedRuns.isAttached(whenFound) && runs.isExecuted(whenFound);
+    }
+
+    /**
+     * The last time at which the run is taken to have written a file. For a run whose program is gone, that is its last
+     * progress. Empty if its tasks may have gone on without the process that steers them.
+     */
+    Optional<Long> lastWriteMillis() {
+        if (whenFound.state().hasEnded()) return Optional.of(whenFound.changedMillis() - RunLease.FILE_TICK_MILLIS);
+        if (!AttachedRuns.isAttached(whenFound)
+                || AttachedRuns.parent(whenFound).isPresent()) return Optional.empty();
+        return Optional.of(UnsavedRuns.lostAtMillis(runs.store().journal(), whenFound) + PROGRESS_LAG.toMillis());
     }
 
     /** The present summary; empty if the run was deleted. */

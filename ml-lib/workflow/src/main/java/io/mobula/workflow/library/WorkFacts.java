@@ -2,7 +2,6 @@ package io.mobula.workflow.library;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.run.RunLease;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import io.mobula.run.reads.JavaTexts;
@@ -62,9 +61,8 @@ public final class WorkFacts {
 
     /** These facts, to be compared with those of a saved run. Find the run before a claim changes its state. */
     public WorkFacts against(Optional<FoundRun> saved) {
-        return saved.map(FoundRun::whenFound)
-                .filter(run -> run.state().hasEnded())
-                .map(run -> new WorkFacts(work, source, run.changedMillis() - RunLease.FILE_TICK_MILLIS))
+        return saved.flatMap(FoundRun::lastWriteMillis)
+                .map(millis -> new WorkFacts(work, source, millis))
                 .orElse(this);
     }
 
