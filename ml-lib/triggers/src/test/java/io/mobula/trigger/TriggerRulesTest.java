@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
@@ -246,6 +247,21 @@ class TriggerRulesTest {
         rig.end(rig.workflows.start(WAITS, null).id(), FAILED);
         rig.advance("t", HOUR);
         assertEquals(hours(2), rig.keys(ECHO));
+    }
+
+    @Test
+    void aBackfillOfAnOldDateIsNoSuccessOfToday() throws InterruptedException {
+        rig.workflows.register(Workflow.durable("nightly", Void.class, (_, _) -> 1));
+        rig.set(HOURLY.unlessSucceeded("nightly", HOUR), ECHO);
+        Backfills backfills = Backfills.on(rig.program);
+        LocalDate old = LocalDate.of(2026, 2, 1);
+        assertEquals(
+                1,
+                backfills
+                        .await(backfills.start(Backfill.ofDates("nightly", old, old)), _ -> {})
+                        .succeeded());
+        rig.advance("t", HOUR);
+        assertEquals(hours(1), rig.keys(ECHO));
     }
 
     @Test

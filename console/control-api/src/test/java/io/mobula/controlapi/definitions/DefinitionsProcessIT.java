@@ -172,7 +172,7 @@ class DefinitionsProcessIT {
     }
 
     @Test
-    void aFunctionIsRegisteredWithTheScheduleBesideIt() throws IOException {
+    void aFunctionIsRegisteredWithTheScheduleBesideItAndKeepsIt() throws IOException {
         String schedule = """
                 triggers: {schedule: {cron: "@yearly", start-paused: true}}
                 input: '{"word": "${{ 1 }}"}'
@@ -181,6 +181,9 @@ class DefinitionsProcessIT {
         JsonNode outcome = upload("action=register&file=flows:yearly", files);
 
         assertEquals("succeeded", outcome.get("state").asString(), outcome::toString);
+        JsonNode alone =
+                upload("action=register&file=flows:yearly", Map.of("flows.py", QUICK.replace("quick", "yearly")));
+        assertEquals("succeeded", alone.get("state").asString(), alone::toString);
         String trigger = api.get("/api/v1/triggers/yearly.schedule").ok().toString();
         assertTrue(trigger.contains("${{ 1 }}"), trigger);
     }

@@ -96,8 +96,18 @@ record ScheduledTimes(RunClient client, Starter starter, Source.Times source, lo
                                 .map(RunFeed.Event::run)
                                 .filter(run ->
                                         run.state() == RunSummary.State.SUCCEEDED && run.changedMillis() >= since)
-                                .anyMatch(run -> !StoredSlice.isChosenFor(run.id(), client.storage()));
+                                .filter(run -> !StoredSlice.isChosenFor(run.id(), client.storage()))
+                                .anyMatch(run -> !isBackfillBefore(run.id(), since));
         };
+    }
+
+    /** The repair of an old date must not hide that the present run is missing. */
+    private boolean isBackfillBefore(String run, long timeMillis) {
+        return new RunFeed(client.journal())
+                .start(run)
+                .filter(start -> start.scheduledForMillis() < timeMillis)
+                .filter(start -> StoredCause.of(start, client.storage()).kind().equals(Cause.Kind.BACKFILL.name()))
+                .isPresent();
     }
 
     private TriggerStore triggers() {

@@ -193,8 +193,8 @@ class ContinuedRunsTest extends FileTests {
         assertFalse(run(0, "--key", "k").err().contains("another version"));
 
         write("w.yaml", "name: job\nsteps: {a: {shell: echo again}}");
-        Printed repeated = run(0, "--key", "k");
-        assertEquals("fixed", repeated.out().strip());
+        Printed repeated = run(1, "--key", "k");
+        assertEquals("", repeated.out().strip());
         assertContains("with another version of the file", repeated.err());
         assertRefused("`--from STEP`", () -> run(2, "--retry", "job-1"));
         assertEquals("again", run(0, "--retry", "job-1", "--from", "a").out().strip());

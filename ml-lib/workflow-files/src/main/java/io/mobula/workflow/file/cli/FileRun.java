@@ -264,9 +264,12 @@ record FileRun(
             tellRemedy(run.id(), ended.state() == RunSummary.State.CANCELLED);
             return 1;
         }
-        console.warn("The result is the earlier one. Start a new run, or add `--from STEP` to "
-                + hints(run.id()).retryWith(fileOptions()) + " to run a step again.");
-        return printer.print(run.result());
+        boolean isOutdated = hasChanged && request.key().isPresent();
+        console.warn((isOutdated
+                        ? "Its result is not that of this file. Use another key"
+                        : "The result is the earlier one. Start a new run")
+                + ", or add `--from STEP` to " + hints(run.id()).retryWith(fileOptions()) + " to run a step again.");
+        return isOutdated ? 1 : printer.print(run.result());
     }
 
     private int printId(Run<?> run) {

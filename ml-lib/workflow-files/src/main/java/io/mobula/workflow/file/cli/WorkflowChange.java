@@ -14,10 +14,12 @@ import io.mobula.workflow.file.loaded.AttachedTrigger;
 import io.mobula.workflow.file.loaded.Attachment;
 import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.yaml.Mistake;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -52,7 +54,7 @@ final class WorkflowChange {
         owner = state.claims().find(file.name());
         before = state.declarations(file.name());
         after = Declarations.of(file.workflow().assets(), Declarations.poolsOf(file));
-        attached = AttachmentChanges.of(file.name(), file.attachments(), state.attachments(), mobula);
+        attached = AttachmentChanges.of(file.name(), file.attachments(), replaceable(file, state), mobula);
         attached.toSet().forEach(one -> checkUnlessHidden(() -> one.check(mobula, file.workflow())));
         missingSecrets = new TreeMap<>(file.ifSecretIsMissing());
         if (!missingSecrets.isEmpty())
@@ -60,6 +62,15 @@ final class WorkflowChange {
         steps = versions().plan(file.workflow());
         staleAssets = changesDefinition() ? StaleAssets.lines(file, state, versions()) : List.of();
         queues = steps.isEmpty() ? List.of() : describeQueues();
+    }
+
+    /** A function is no file that lists its triggers. So it keeps its schedule, unless it comes with a new one. */
+    private static SortedMap<String, Attachment> replaceable(LoadedFile file, ProjectState state) {
+        if (Files.exists(file.path()) || !file.attachments().isEmpty()) return state.attachments();
+        var others = new TreeMap<>(state.attachments());
+        others.values()
+                .removeIf(one -> one instanceof AttachedTrigger && one.name().equals(file.name() + ".schedule"));
+        return others;
     }
 
     /** Queued causes were accepted for the inputs of an earlier version. */
