@@ -13,6 +13,7 @@ from typing import Any
 from mobula._errors import TargetError
 from mobula._flow import changed_globals
 from mobula._remote import exits
+from mobula._worker import rendezvous
 from mobula._worker.targets import resolve
 from mobula.training import Worker
 
@@ -40,6 +41,7 @@ def run_script(path: str, arguments: list[str], iteration: int) -> None:
 
 def _run(iteration: int, loop: Callable[[Worker], Any]) -> Any:
     worker = Worker._current = Worker(iteration)
+    rendezvous.confine()
     try:
         return loop(worker)
     except (Exception, SystemExit) as error:

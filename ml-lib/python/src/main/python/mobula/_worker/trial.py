@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import inspect
+import os
 import sys
 import time
 from collections.abc import Collection, Mapping
@@ -43,6 +44,10 @@ def run(target: str, config: dict[str, Any], facts: dict[str, Any], /, **keyword
     function = resolve(target)
     has_space, trial = bool(config), Trial(**facts)
     trial.params = choices.restored(config)
+    if "TORCHELASTIC_RUN_ID" in os.environ:
+        from mobula._worker import rendezvous
+
+        rendezvous.confine()
     arguments: list[Any] = [dict(trial.params), trial]
     if not _takes_trial(target, function, keywords):
         arguments = arguments[:1] if has_space else [trial]

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 /** Computes the environment variables that torchrun would give a rank. */
 public final class TorchrunVariables {
     private static final String GLOO_INTERFACE = "GLOO_SOCKET_IFNAME";
+    private static final String NCCL_INTERFACE = "NCCL_SOCKET_IFNAME";
 
     private TorchrunVariables() {}
 
@@ -36,6 +37,9 @@ public final class TorchrunVariables {
         // Otherwise gloo listens on the address of the machine's name, which may be public or unreachable.
         var network = NetworkInterface.getByInetAddress(InetAddress.getByName(host(layout, worker.rank())));
         if (network != null && System.getenv(GLOO_INTERFACE) == null) variables.put(GLOO_INTERFACE, network.getName());
+        // NCCL avoids the loopback interface unless it is named.
+        if (network != null && network.isLoopback() && System.getenv(NCCL_INTERFACE) == null)
+            variables.put(NCCL_INTERFACE, network.getName());
         return variables;
     }
 
