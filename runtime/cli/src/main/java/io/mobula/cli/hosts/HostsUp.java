@@ -116,11 +116,15 @@ public final class HostsUp {
     private void linger(HostShell host) throws InterruptedException {
         String outcome = host.ask(List.of("linger")).get("linger");
         if (outcome == null) return;
-        console.line(
-                "  " + host.name() + ": "
-                        + (outcome.equals("enabled")
-                                ? "your processes and their shared memory now outlast a logout. `loginctl disable-linger` there undoes this"
-                                : "your last logout may end the node, or delete the shared memory of tasks. Ask its administrator to run `loginctl enable-linger` for your user"));
+        String text = switch (outcome) {
+            case "enabled" ->
+                "lingering is on, so that the node and its shared memory outlast a logout. `loginctl disable-linger` there undoes this";
+            case "without-scope" ->
+                "lingering is on, but `systemd-run --user --scope` fails there. If its logind has KillUserProcesses=yes, the node ends with this login";
+            default ->
+                "a logout may end the node, or delete the shared memory of tasks. Ask its administrator to run `loginctl enable-linger` for your user";
+        };
+        console.line("  " + host.name() + ": " + text);
     }
 
     /** A new cluster needs all its hosts. An existing one must be able to start without a lost host, so it needs only a majority of its control nodes. */

@@ -94,11 +94,22 @@ put() {
   answer changed "$1"
 }
 
-# Without lingering, systemd deletes a user's shared memory at the last logout, and may end the user's processes.
+lingering() { loginctl show-user "$(id -u)" --property Linger 2>/dev/null; }
+
+# Whether a process can leave its login, which systemd may end with all its processes. Without lingering, the last
+# logout would end the scope too.
+has_scopes() { [ "$(lingering)" = Linger=yes ] && systemd-run --user --scope --quiet true </dev/null >/dev/null 2>&1; }
+
+# Without lingering, systemd deletes a user's shared memory at the last logout.
 linger() {
-  lingers=$(loginctl show-user "$(id -u)" --property Linger 2>/dev/null) || return 0
-  [ "$lingers" = Linger=no ] || return 0
-  if loginctl --no-ask-password enable-linger "$(id -u)" 2>/dev/null; then answer linger enabled; else answer linger refused; fi
+  lingers=$(lingering) || return 0
+  if [ "$lingers" = Linger=no ] && ! loginctl --no-ask-password enable-linger "$(id -u)" 2>/dev/null; then
+    answer linger refused
+  elif ! has_scopes; then
+    answer linger without-scope
+  elif [ "$lingers" = Linger=no ]; then
+    answer linger enabled
+  fi
 }
 
 # start ARGUMENT...: starts the supervisor's JVM, unless it runs. It gets the variables that the script `mobula` sets.
@@ -110,7 +121,9 @@ start() {
   [ "$(locale charmap 2>/dev/null)" = UTF-8 ] || export LC_ALL=C.UTF-8
   export CUDA_DEVICE_ORDER="${CUDA_DEVICE_ORDER:-PCI_BUS_ID}"
   export PATH="$PATH:$HOME/.local/bin" # uv installs itself there, and only login shells add that folder
-  "$java" -cp "$class_path" "$@" </dev/null >logs/supervisor.log 2>&1 &
+  set -- "$java" -cp "$class_path" "$@"
+  if has_scopes; then set -- systemd-run --user --scope --quiet "$@"; fi # it keeps its process id
+  "$@" </dev/null >logs/supervisor.log 2>&1 &
   identify $! >process || { kill $! && fail "Cannot write $PWD/process. Check that the disk is not full."; }
 }
 

@@ -29,7 +29,7 @@ class HostShellTest {
     private static final String CRONTAB = "crontab() { if [ $1 = -l ]; then cat table; else cat >table; fi; }\n";
 
     private static final String LOGINCTL =
-            "loginctl() { if [ $1 = show-user ]; then cat login; else [ -f allowed ] && echo Linger=yes >login; fi; }\n";
+            "loginctl() { if [ $1 = show-user ]; then cat login; else [ -f allowed ] && echo Linger=yes >login; fi; }\nPATH=.:$PATH\n";
 
     @TempDir
     private Path dir;
@@ -78,8 +78,33 @@ class HostShellTest {
         Files.writeString(dir.resolve("login"), "Linger=no");
         assertEquals(Map.of("linger", "refused"), call("linger"));
         Files.createFile(dir.resolve("allowed"));
+        program("systemd-run", "exit 1");
+        assertEquals(Map.of("linger", "without-scope"), call("linger"));
+        Files.writeString(dir.resolve("login"), "Linger=no");
+        program("systemd-run", "exit 0");
         assertEquals(Map.of("linger", "enabled"), call("linger"));
         assertEquals(Map.of(), call("linger"));
+    }
+
+    @Test
+    void theSupervisorLeavesTheLoginOnlyIfTheUserLingers() throws Exception {
+        program("systemd-run", "shift 3; SCOPE=own exec \"$@\"");
+        Path java = program("java", "echo \"${SCOPE:-login} $*\" >started");
+        Files.writeString(dir.resolve("installation"), java + "\na b.jar\n");
+        Path started = dir.resolve("started");
+        assertEquals(0, new ProcessBuilder("mkfifo", started.toString()).start().waitFor());
+
+        for (var scope : Map.of("Linger=no", "login", "Linger=yes", "own").entrySet()) {
+            Files.writeString(dir.resolve("login"), scope.getKey());
+            Files.deleteIfExists(dir.resolve("process"));
+            call("start", "Main");
+            assertEquals(scope.getValue() + " -cp a b.jar Main\n", Files.readString(started));
+        }
+    }
+
+    private Path program(String name, String script) throws IOException {
+        Path file = Files.writeString(dir.resolve(name), "#!/bin/sh\n" + script + "\n");
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test
