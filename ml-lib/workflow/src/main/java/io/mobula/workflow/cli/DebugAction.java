@@ -1,7 +1,6 @@
 package io.mobula.workflow.cli;
 
 import io.mobula.api.spi.SavedValue;
-import io.mobula.api.spi.ShutdownTask;
 import io.mobula.run.cli.Console;
 import io.mobula.run.exec.Debugger;
 import io.mobula.run.exec.StepSearch;
@@ -10,11 +9,14 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.workflow.debug.DebugJvm;
+import io.mobula.workflow.debug.DebugPort;
 import io.mobula.workflow.debug.DebuggedStep;
 import io.mobula.workflow.debug.StepChoice;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.BindException;
+import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,21 +73,30 @@ record DebugAction(RunReports reports, List<Path> givenJars, Optional<Integer> p
 
     private int inJavaDebugger(StepSearch.Found task, List<Path> jars) throws IOException, InterruptedException {
         Console console = reports.console();
-        int number = port.orElse(USUAL_PORT);
         if (!reports.client().storage().isEmbedded())
             console.print(
                     "After a long pause of all its threads, it loses the cluster. If it needs tasks, refs or secrets, let breakpoints suspend only one thread.");
-        console.print("It waits for a Java debugger. Attach your IDE, or type in another terminal:");
-        console.print("  jdb -attach " + DebugJvm.HOST + ":" + (number == 0 ? "PORT" : String.valueOf(number)));
-        console.print(
-                "  stop in " + task.method().ownerName() + "." + task.method().name());
-        console.print("  cont");
-        var builder = new ProcessBuilder(DebugJvm.command(task.context().attempt(), jars, number)).inheritIO();
-        builder.environment().putAll(console.terminal().sessionVariables());
-        Process jvm = builder.start();
-        // A JVM that a debugger has suspended ignores a request to end.
-        try (var _ = ShutdownTask.register("mobula-debug-exit", Duration.ofSeconds(1), jvm::destroyForcibly)) {
-            return jvm.waitFor();
+        try (Socket debugger = awaitDebugger(task)) {
+            return DebugJvm.run(
+                    task.context().attempt(), jars, console.terminal().sessionVariables(), debugger, Redirect.INHERIT);
+        }
+    }
+
+    private Socket awaitDebugger(StepSearch.Found task) throws IOException, InterruptedException {
+        Console console = reports.console();
+        try (var listener = new DebugPort(port.orElse(USUAL_PORT))) {
+            console.print(
+                    "It waits for a Java debugger of your account. Attach your IDE, or type in another terminal:");
+            console.print("  jdb -attach " + DebugPort.HOST + ":" + listener.number());
+            console.print("  stop in " + task.method().ownerName() + "."
+                    + task.method().name());
+            console.print("  cont");
+            return listener.accept();
+        } catch (BindException taken) {
+            throw new IllegalArgumentException(
+                    "Port " + port.orElse(USUAL_PORT) + " cannot be opened: " + taken.getMessage()
+                            + ". Choose another one with --port",
+                    taken);
         }
     }
 }

@@ -21,13 +21,16 @@ import io.mobula.workflow.StepContext;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
+import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -183,22 +186,21 @@ class DebuggedStepTest {
     @Timeout(300)
     void theJvmWaitsForADebuggerAndThenRunsTheStep() throws Exception {
         fail(Workflow.durable("job", (w, _) -> w.task("parse").retry(ONCE).run(() -> Integer.parseInt("12,50"))));
-        var builder =
-                new ProcessBuilder(DebugJvm.command(find().task().context().attempt(), List.of(), 0));
-        builder.environment().putAll(Map.of("MOBULA_ADDRESS", "embedded", "MOBULA_DIR", folder.toString()));
-        Process jvm = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        try (var output = jvm.inputReader(US_ASCII)) {
-            int port = Integer.parseInt(output.readLine().replaceAll("\\D", ""));
-            try (var debugger = new Socket(InetAddress.ofLiteral(DebugJvm.HOST), port)) {
+        var variables = Map.of("MOBULA_ADDRESS", "embedded", "MOBULA_DIR", folder.toString());
+        var step = find().task().context().attempt();
+        Path output = folder.resolve("output");
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                var port = new DebugPort(0)) {
+            var exitCode = threads.submit(
+                    () -> DebugJvm.run(step, List.of(), variables, port.accept(), Redirect.to(output.toFile())));
+            try (var debugger = new Socket(InetAddress.ofLiteral(DebugPort.HOST), port.number())) {
                 byte[] greeting = "JDWP-Handshake".getBytes(US_ASCII);
                 debugger.getOutputStream().write(greeting);
                 assertArrayEquals(greeting, debugger.getInputStream().readNBytes(greeting.length));
                 assertTrue(debugger.getInputStream().read() >= 0, "the JVM reports its start");
             }
-            assertTrue(output.lines().anyMatch(line -> line.contains("NumberFormatException")));
-            assertEquals(1, jvm.waitFor());
-        } finally {
-            jvm.destroyForcibly();
+            assertEquals(1, exitCode.get());
+            assertTrue(Files.readString(output).contains("NumberFormatException"));
         }
     }
 }
