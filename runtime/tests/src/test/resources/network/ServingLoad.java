@@ -28,7 +28,8 @@ public class ServingLoad {
 
     public static void main(String[] hosts) throws Exception {
         try (Mobula mobula = Mobula.connect();
-                Serve serve = Serve.on(mobula).http(hosts[0], PORT).http(hosts[1], PORT);
+                Serve serve =
+                        Serve.on(mobula).withoutTokens().http(hosts[0], PORT).http(hosts[1], PORT);
                 HttpClient client = HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
                         .build()) {

@@ -26,7 +26,7 @@ public class TrainAndServe {
 
     public static void main(String[] arguments) {
         try (Mobula mobula = Mobula.connect();
-                Serve serve = Serve.on(mobula).keep()) {
+                Serve serve = Serve.on(mobula).withoutTokens().keep()) {
             List<String> ranks = Trainer.workers(2)
                     .strategy(Strategy.STRICT_SPREAD)
                     .fit(mobula, "sum", worker -> {

@@ -17,7 +17,7 @@ final class ServeStep {
 
     /** Returns the address for requests. */
     static URI run(Network network) {
-        try (Serve serve = Serve.on(Mobula.current()).http(Serve.NODE_HOST, 0)) {
+        try (Serve serve = Serve.on(Mobula.current()).withoutTokens().http(Serve.NODE_HOST, 0)) {
             serve.deployment(DEPLOYMENT, Predictor.class)
                     .replicas(REPLICAS)
                     .resources(Resources.cpus(1))

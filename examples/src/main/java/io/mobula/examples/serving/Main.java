@@ -38,7 +38,7 @@ public final class Main {
     }
 
     static void run(Mobula mobula, PrintStream out) throws IOException, InterruptedException {
-        try (Serve serve = Serve.on(mobula).http(Serve.NODE_HOST, 0); // any free port
+        try (Serve serve = Serve.on(mobula).withoutTokens().http(Serve.NODE_HOST, 0); // any free port
                 HttpClient client = HttpClient.newHttpClient()) {
             Handle<MoodModel> handle = serve.deployment("mood", MoodModel.class)
                     .replicas(2)

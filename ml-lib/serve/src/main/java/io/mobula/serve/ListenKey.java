@@ -6,7 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The key {@code listen} of a file of deployments. */
-record ListenKey(String host, int port, List<String> origins, Optional<YamlNode> tlsSecret, HttpLimits limits) {
+record ListenKey(
+        String host,
+        int port,
+        List<String> origins,
+        Optional<YamlNode> tlsSecret,
+        boolean withoutTokens,
+        HttpLimits limits) {
     private static final int MAX_PORT = 65_535;
 
     static ListenKey read(YamlNode node) {
@@ -15,6 +21,7 @@ record ListenKey(String host, int port, List<String> origins, Optional<YamlNode>
                 "port",
                 "cors",
                 "tls-secret",
+                "without-tokens",
                 "max-body",
                 "body-memory",
                 "max-pipelined",
@@ -36,6 +43,7 @@ record ListenKey(String host, int port, List<String> origins, Optional<YamlNode>
                 port,
                 origins.stream().map(YamlNode::text).toList(),
                 secret,
+                node.find("without-tokens").map(YamlNode::flag).orElse(false),
                 limits(node));
     }
 
@@ -61,6 +69,7 @@ record ListenKey(String host, int port, List<String> origins, Optional<YamlNode>
 
     void open(Serve serve) {
         tlsSecret.ifPresent(secret -> secret.checked(() -> serve.tls(secret.text())));
+        if (withoutTokens) serve.withoutTokens();
         serve.limits(limits).cors(origins.toArray(String[]::new)).http(host, port);
     }
 }

@@ -19,6 +19,11 @@ record Listener(String actor, String uri) {
         return URI.create(uri).getPort();
     }
 
+    /** The host that it was opened with; see {@link Ingress.Settings#actor}. */
+    String host() {
+        return actor.substring(actor.indexOf(' ') + 1, actor.lastIndexOf(':'));
+    }
+
     /** This listener with the address that it has now, after any move. */
     Listener current(ActorHandle<Controller> controller) {
         return RetriedCalls.get(() -> controller.call(Controller::listeners)).stream()

@@ -73,6 +73,14 @@ public interface Serve extends AutoCloseable {
     }
 
     /**
+     * Lets this object make deployments without a {@link Deployment#token} reachable from other machines, by a later
+     * listener or deploy. Everyone who reaches the listener can then use them.
+     */
+    default Serve withoutTokens() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no listeners");
+    }
+
+    /**
      * Opens an HTTP listener on the loopback interface, which only programs on the same host can reach. Port 0 selects a free port; {@link #uri()} returns it.
      *
      * <p>Failure: {@link ServeException} if the port is in use or not permitted.
@@ -84,7 +92,8 @@ public interface Serve extends AutoCloseable {
      * interfaces, the cluster chooses the node, and moves the listener when that node leaves. With the address of a
      * node, the listener runs on that node whenever it is up. Port 0 selects a free port of {@code node.port-range}.
      *
-     * <p>Everyone who can reach the address can use the deployments that have no {@link Deployment#token}.
+     * <p>Failure: {@link ServeException} if other machines can reach the address, and a deployment with routes has no
+     * {@link Deployment#token}, unless {@link #withoutTokens} allows that. Later deploys are checked in the same way.
      */
     Serve http(String host, int port);
 

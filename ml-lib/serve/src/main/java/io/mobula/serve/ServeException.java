@@ -57,7 +57,12 @@ public final class ServeException extends CodedException {
          * The version of a model is blocked, or no ready server can open its files. Remedy: Deploy another version, or
          * add the module that the message names.
          */
-        MODEL_NOT_SERVABLE
+        MODEL_NOT_SERVABLE,
+        /**
+         * Other machines could call a deployment that has no token. Remedy: Give it a {@link Deployment#token}, or
+         * allow that with {@link Serve#withoutTokens}.
+         */
+        DEPLOYMENT_UNPROTECTED
     }
 
     private final Code code;

@@ -58,6 +58,7 @@ final class Serving implements Serve {
 
     private HttpLimits limits = HttpLimits.defaults();
     private volatile ListenerSecurity security = ListenerSecurity.NONE;
+    private volatile boolean needsTokens = true;
     private boolean kept;
     private boolean closed;
 
@@ -102,6 +103,12 @@ final class Serving implements Serve {
         return secure(security.withTls(mobula, secret));
     }
 
+    @Override
+    public Serve withoutTokens() {
+        needsTokens = false;
+        return this;
+    }
+
     private Serve secure(ListenerSecurity next) {
         if (listeners.last().isPresent()) throw new IllegalStateException("Call tls(…) and cors(…) before http(…)");
         security = next;
@@ -122,6 +129,7 @@ final class Serving implements Serve {
         Mobula session = mobula;
         ActorHandle<Controller> to = controller;
         namespace.find(Ingress.class, settings.actor()).ifPresent(this::endIfOutlived);
+        if (needsTokens) new Exposure(mobula, controller).checkListener(settings);
         Optional<Cluster.Node> owner = ListenHosts.owner(host, mobula.cluster().nodes());
         ActorHandle<Ingress> ingress = ListenHosts.placed(namespace, host, owner)
                 .name(settings.actor())
@@ -167,6 +175,7 @@ final class Serving implements Serve {
 
     <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
         Revisions.require(facts, blueprints, controller, namespace);
+        if (needsTokens) new Exposure(mobula, controller).checkDeployment(facts);
         progress.stage(() -> "storing its code, files and captured values on the nodes");
         ActorHandle<Starter> starter = starter(progress.version().toText(facts.name(), blueprints.model()), blueprints);
         long version;

@@ -1,4 +1,4 @@
-listen: { host: node.host, port: 8000 }
+listen: { host: node.host, port: 8000, without-tokens: true }
 deployments:
   model:
     python: "model:Model"
