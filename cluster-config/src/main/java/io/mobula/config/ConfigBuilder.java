@@ -184,7 +184,7 @@ final class ConfigBuilder {
         boolean named = !values.is("tls.ca", "");
         boolean beyond = !Hosts.isLoopback(node.host());
         Optional<TlsConfig.Files> files = named ? Optional.of(tlsFiles(node)) : Optional.empty();
-        if (values.is(key, "off")) return new TlsConfig(false, files);
+        if (values.is(key, "off")) return new TlsConfig(false, false, files);
         boolean always = values.is(key, "on");
         if (!always && !values.isAuto(key)) {
             values.refuse(key, "which is not a mode. Allowed are auto, on and off.");
@@ -199,7 +199,7 @@ final class ConfigBuilder {
                             + "), but it has no certificates for TLS. Make them with `mobula cluster init` and set"
                             + " tls.ca, or turn TLS off with tls.mode = off.");
         }
-        return new TlsConfig(named && (always || beyond), files);
+        return new TlsConfig(named && (always || beyond), true, files);
     }
 
     private TlsConfig.Files tlsFiles(NodeConfig node) {
@@ -217,7 +217,6 @@ final class ConfigBuilder {
         if (!apart && !values.is("executor.mode", "shared")) {
             values.refuse("executor.mode", "which is not a mode. Allowed are shared and per-job.");
         }
-        Map<String, String> accounts = accounts(apart);
         return new ExecutorConfig(
                 apart ? ExecutorConfig.Mode.PER_JOB : ExecutorConfig.Mode.SHARED,
                 values.isAuto("executor.heap")
@@ -231,24 +230,7 @@ final class ConfigBuilder {
                 values.number("executor.memory-floor", Range.of(0.0, 0.5)),
                 containerEngine(),
                 values.isOn("executor.container-limits"),
-                accounts,
-                confineDefault(apart, accounts));
-    }
-
-    private ExecutorConfig.Confine confineDefault(boolean apart, Map<String, String> accounts) {
-        String key = "executor.confine-default";
-        if (values.is(key, "on")) {
-            if (!apart) values.refuse(key, NEEDS_EXECUTORS);
-            return ExecutorConfig.Confine.ON;
-        }
-        if (values.is(key, "off")) {
-            if (!accounts.isEmpty())
-                values.refuse(
-                        key, "but the accounts in executor.accounts cannot read the cluster's token. Set it to auto.");
-            return ExecutorConfig.Confine.OFF;
-        }
-        if (!values.isAuto(key)) values.refuse(key, "which is not a mode. Allowed are auto, on and off.");
-        return ExecutorConfig.Confine.AUTO;
+                accounts(apart));
     }
 
     private Map<String, String> accounts(boolean apart) {

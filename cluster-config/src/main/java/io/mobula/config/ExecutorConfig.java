@@ -18,7 +18,6 @@ import java.util.Optional;
  * @param containerEngine name or path of the program that runs containers; empty for the first that is installed
  * @param containerLimits whether that program limits a container to the CPUs and the memory that it has reserved
  * @param accounts the account for each project's processes; empty if all use the node's
- * @param confineDefault whether the jobs of the default project must do without the cluster's token
  */
 public record ExecutorConfig(
         Mode mode,
@@ -31,20 +30,12 @@ public record ExecutorConfig(
         double memoryFloor,
         Optional<String> containerEngine,
         boolean containerLimits,
-        Map<String, String> accounts,
-        Confine confineDefault) {
+        Map<String, String> accounts) {
     public enum Mode {
         /** All jobs run in the node's JVM. */
         SHARED,
         /** Each job has its own JVM. */
         PER_JOB
-    }
-
-    public enum Confine {
-        /** When the cluster has another project. */
-        AUTO,
-        ON,
-        OFF
     }
 
     public ExecutorConfig {

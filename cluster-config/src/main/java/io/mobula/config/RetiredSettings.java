@@ -12,8 +12,11 @@ import java.util.Set;
 final class RetiredSettings {
     private record Rule(Set<String> agreeing, String text) {}
 
-    private static final Map<String, Rule> RULES =
-            Map.of("api.require-token", new Rule(Set.of("auto", "always"), "the control API always needs a token"));
+    private static final Map<String, Rule> RULES = Map.of(
+            "api.require-token",
+            new Rule(Set.of("auto", "always"), "the control API always needs a token"),
+            "executor.confine-default",
+            new Rule(Set.of("auto", "on"), "jobs always get only their project's key"));
 
     private RetiredSettings() {}
 

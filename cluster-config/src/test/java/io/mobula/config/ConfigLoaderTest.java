@@ -273,16 +273,8 @@ class ConfigLoaderTest {
     void modesAndNamesOutsideTheAllowedAreRefused() {
         assertEquals(1, problems("executor.mode=process").size());
         assertEquals(1, problems("executor.confine-default=sometimes").size());
-        assertEquals(
-                1,
-                problems("executor.confine-default=on", "executor.mode=shared").size());
-        assertEquals(
-                1,
-                problems("executor.confine-default=off", "executor.accounts.default=jobs")
-                        .size());
-        assertEquals(
-                ExecutorConfig.Confine.ON,
-                load("executor.confine-default=on").executor().confineDefault());
+        assertEquals(1, problems("executor.confine-default=off").size());
+        assertEquals(load().executor(), load("executor.confine-default=on").executor());
         assertEquals(1, problems("node.name=a b").size());
         assertEquals(1, problems("cluster.id=seven").size());
     }

@@ -19,7 +19,7 @@ public final class ProcessVariables {
     /** The variable with the token of a job. The commands of steps must not inherit that of a submitted program. */
     public static final String JOB_TOKEN = "MOBULA_JOB_TOKEN";
 
-    /** The system property in which an executor without the cluster's token has the {@link #JOB_TOKEN} for its steps. */
+    /** The system property in which an executor has the {@link #JOB_TOKEN} for its steps. */
     public static final String JOB_TOKEN_PROPERTY = "mobula.executor.job-token";
 
     /** Begins a value that names a secret. No real value contains a NUL character. */

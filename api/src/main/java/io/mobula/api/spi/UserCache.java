@@ -8,14 +8,14 @@ import java.util.Optional;
 public final class UserCache {
     private UserCache() {}
 
-    /** Empty if the user has no home folder. The folder need not exist. */
+    /** Empty if the user has no home folder. The folder is {@linkplain PrivateFolder private}, if it can be created. */
     public static Optional<Path> folder() {
         return Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
                 .filter(folder -> !folder.isEmpty())
                 .map(Path::of)
                 .or(() -> home().map(home -> home.resolve(".cache")))
                 .filter(Path::isAbsolute)
-                .map(folder -> folder.resolve("mobula"));
+                .map(folder -> PrivateFolder.ensure(folder.resolve("mobula")));
     }
 
     /** {@code HOME} if it can be written, else the folder that the system's list of users names. */

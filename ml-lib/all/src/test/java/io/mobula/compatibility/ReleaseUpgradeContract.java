@@ -113,7 +113,8 @@ abstract class ReleaseUpgradeContract {
     @Test
     void aClusterIsUpgradedUnderLoadAndKeepsItsRunsTriggersSecretsAndDeployments() throws Exception {
         // On a crowded machine, a false death would cost work that the upgrade does not.
-        String[] settings = {"executor.spares=0", "api.port=0", "control.node-timeout=20 s"};
+        // The release's membership has no TLS on the loopback address.
+        String[] settings = {"executor.spares=0", "api.port=0", "control.node-timeout=20 s", "tls.mode=off"};
         try (var cluster = TestCluster.start(folder, release, 3, List.of("--control", "3"), settings)) {
             var address = address(cluster);
             setSecret();

@@ -110,10 +110,6 @@ final class ProjectCommand extends Subcommand implements Runnable {
                         "Project %s exists already. Change it with `mobula project set %1$s`.".formatted(name));
             changes().record(cluster.target(), "createProject", name.text());
             console.line("Created project %s. Use it with --project %1$s or MOBULA_PROJECT=%1$s.".formatted(name));
-            if (storage.projects().list().size() == 2
-                    && livingActors(cluster.target().withProject(ProjectName.DEFAULT)) > 0)
-                console.line(
-                        "Running jobs of the project default may hold the cluster's token until their nodes restart. See executor.confine-default.");
         }
     }
 

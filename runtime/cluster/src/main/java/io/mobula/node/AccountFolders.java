@@ -3,6 +3,7 @@ package io.mobula.node;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.api.spi.Account;
+import io.mobula.api.spi.PrivateFolder;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.TlsConfig;
@@ -26,16 +27,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
-/** Arranges the folders of a node with {@code executor.accounts}: each account can reach its own, and read nothing else. */
+/** Closes the folders of a node to other accounts. With {@code executor.accounts}, each of these can reach its own, and read nothing else. */
 final class AccountFolders {
     private static final int OWNER_ONLY_UMASK = 0b000_111_111;
     private static final Logger LOG = LazyLogger.of(AccountFolders.class);
 
     private AccountFolders() {}
 
-    /** Finds the accounts, and checks that each can start an executor and cannot read the token. */
+    /** Closes the folders, finds the accounts, and checks that each can start an executor and cannot read the token. */
     static Map<ProjectName, Account> prepare(MobulaConfig config) {
-        if (config.executor().accounts().isEmpty()) return Map.of();
+        if (config.executor().accounts().isEmpty()) {
+            for (Path folder : List.of(
+                    config.node().dataDir(),
+                    config.durable().folder(),
+                    config.code().cacheDir())) {
+                var _ = PrivateFolder.ensure(folder);
+            }
+            return Map.of();
+        }
         try {
             if (!ProcessHandle.current().info().user().equals(Optional.of("root")))
                 throw new IOException("only root can change accounts. Start the node as root");

@@ -28,11 +28,7 @@ final class JobDrivers {
                 jobs.outputBytes(),
                 jobs.kept(),
                 jobs.keptBytes());
-        var access = new JobAccess(
-                cluster(setup),
-                confinement,
-                config.cluster().tokenFile().orElseThrow(),
-                NodeCredentials.mask(setup.token(), config.tls()));
+        var access = new JobAccess(cluster(setup), confinement, NodeCredentials.mask(setup.token(), config.tls()));
         return SubmittedJobs.open(settings, code, access, logs);
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.call.Token;
 import io.mobula.config.ControlConfig;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.ControlSettings;
@@ -8,6 +9,7 @@ import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.tls.Credentials;
+import io.mobula.tls.TokenCertificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +21,14 @@ final class NodeControlSettings {
 
     private NodeControlSettings() {}
 
-    static ControlSettings settings(MobulaConfig config, UUID cluster, String token, Optional<Credentials> tls) {
+    static ControlSettings settings(
+            MobulaConfig config, UUID cluster, String token, Optional<Credentials> certificates) {
         ControlConfig control = config.control();
+        // Pekko and Ratis check no token, and every account of a machine can connect to its loopback address.
+        Optional<Credentials> tls = certificates.isEmpty() && config.tls().forControl()
+                ? Optional.of(TokenCertificate.credentials(
+                        Token.of(token)::authenticate, config.node().host()))
+                : certificates;
         LogSettings log = log(config, tls);
         boolean keeper = control.nodes().isEmpty() || control.controlNode();
         if (keeper && !StorageFolder.exists(log.folder()))

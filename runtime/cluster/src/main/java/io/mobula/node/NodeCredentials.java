@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.config.MobulaConfig;
 import io.mobula.config.TlsConfig;
 import io.mobula.credential.JobToken;
 import io.mobula.credential.TokenFilter;
@@ -17,9 +18,10 @@ import java.util.Map;
 final class NodeCredentials {
     private NodeCredentials() {}
 
-    /** Masks the private keys in the output, failures and events of this process. */
-    static void maskKeys(TlsConfig tls) {
-        keys(tls).forEach(SecretMask::addToProcess);
+    /** Masks the private keys and the cluster's token in the output, failures and events of this process, if its account can read their files. */
+    static void maskFiles(MobulaConfig config) {
+        keys(config.tls()).forEach(SecretMask::addToProcess);
+        config.cluster().tokenFile().ifPresent(file -> keyLines(file).forEach(line -> maskToken(line.strip())));
         var _ = SecretMask.NONE.and("loads the classes before a spare executor gets its token");
     }
 

@@ -24,7 +24,6 @@ import io.mobula.gpu.MachineGpus;
 import io.mobula.output.NodeLogs;
 import io.mobula.output.OutputLog;
 import io.mobula.process.LocalProcess;
-import io.mobula.project.OtherProjects;
 import io.mobula.project.ProjectSpill;
 import io.mobula.project.ProjectWatch;
 import io.mobula.store.ObjectStore;
@@ -38,7 +37,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,7 +145,7 @@ public final class NodeDaemon implements AutoCloseable {
             durable = role.isNode() ? Optional.of(NodeDurables.open(config, peers, control, code)) : Optional.empty();
             tasks = new TaskHosting(
                     new TaskHosting.NodeParts(setup, role, control, store, code, peers, records), durable);
-            var confinement = new Confinement(setup.token(), accounts, confinesDefault());
+            var confinement = new Confinement(setup.token(), accounts);
             executors = role.isNode() ? Optional.of(startExecutors(confinement)) : Optional.empty();
             projects = executors.map(this::watchProjects);
             submitted = JobDrivers.open(setup, confinement, code, new NodeLogs(output, records.outputs()));
@@ -209,15 +207,6 @@ public final class NodeDaemon implements AutoCloseable {
             store.close();
             throw refused;
         }
-    }
-
-    private BooleanSupplier confinesDefault() {
-        var others = new OtherProjects(peers.journal(), records.jobs());
-        return () -> switch (setup.config().executor().confineDefault()) {
-            case AUTO -> others.exist();
-            case ON -> true;
-            case OFF -> false;
-        };
     }
 
     private JobExecutors startExecutors(Confinement confinement) {

@@ -54,7 +54,7 @@ record NodeSetup(
 
     private static NodeSetup of(
             MobulaConfig config, Optional<Demand> bundle, Function<NodeConfig, ListenAddresses> addresses) {
-        NodeCredentials.maskKeys(config.tls());
+        NodeCredentials.maskFiles(config);
         UUID cluster = ClusterAccess.cluster(config.cluster());
         Optional<Credentials> tls = NodeTls.load(config, Instant.now());
         ListenAddresses place = addresses.apply(config.node());

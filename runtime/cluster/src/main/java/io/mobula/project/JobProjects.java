@@ -72,10 +72,6 @@ public final class JobProjects {
         var _ = otherProject.thenRun(action);
     }
 
-    synchronized boolean hasSeenOtherProject() {
-        return !byDriver.isEmpty();
-    }
-
     synchronized boolean hasLiving() {
         return !living.isEmpty();
     }

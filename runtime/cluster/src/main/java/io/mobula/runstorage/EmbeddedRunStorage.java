@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.StartException;
+import io.mobula.api.spi.PrivateFolder;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Projects;
@@ -76,7 +77,7 @@ public final class EmbeddedRunStorage extends JobRunStorage {
     public synchronized FolderJournal wholeJournal() {
         if (journal != null) return journal;
         checkOpen();
-        journal = FolderJournal.open(folder.resolve("journal"));
+        journal = FolderJournal.open(PrivateFolder.ensure(folder).resolve("journal"));
         // A folder has no administrator, so the first program of a project creates it.
         if (isOwnProject && !project().isDefault()) new Projects(journal).create(Project.named(project()));
         return journal;
@@ -98,6 +99,7 @@ public final class EmbeddedRunStorage extends JobRunStorage {
         if (program != null) return program;
         checkOpen();
         try {
+            var _ = PrivateFolder.ensure(folder);
             String name = OpenPrograms.newName();
             programs.open(name);
             program = name;

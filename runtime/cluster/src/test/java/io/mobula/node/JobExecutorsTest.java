@@ -87,7 +87,7 @@ class JobExecutorsTest {
                         outputs,
                         spans,
                         (_, name) -> Secret.read(name),
-                        new Confinement("token", Map.of(), () -> false),
+                        new Confinement("token", Map.of()),
                         _ -> {}),
                 control);
     }

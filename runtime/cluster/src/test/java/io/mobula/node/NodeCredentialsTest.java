@@ -28,7 +28,7 @@ class NodeCredentialsTest {
         Path key = Files.writeString(folder.resolve("a.key"), pem.formatted("Node".repeat(16)));
         Path caKey = Files.writeString(folder.resolve("ca.key"), pem.formatted("Root".repeat(16)));
         var tls = new TlsConfig(
-                true, Optional.of(new TlsConfig.Files(folder.resolve("ca.crt"), folder.resolve("a.crt"), key)));
+                true, true, Optional.of(new TlsConfig.Files(folder.resolve("ca.crt"), folder.resolve("a.crt"), key)));
 
         assertEquals(
                 pem.formatted("***").repeat(2) + "***",

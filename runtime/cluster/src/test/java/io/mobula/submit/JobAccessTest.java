@@ -1,7 +1,6 @@
 package io.mobula.submit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.access.Confinement;
 import io.mobula.api.spi.ProjectName;
@@ -12,13 +11,11 @@ import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.credential.JobToken;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,46 +25,20 @@ class JobAccessTest {
     @TempDir
     private Path folder;
 
-    private boolean confinesDefault;
-
-    private Map<String, String> variablesOfJarWith(String entry) throws IOException {
-        Path jar = folder.resolve("app.jar");
-        try (var zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-            zip.putNextEntry(new ZipEntry(entry));
-        }
+    @Test
+    void aJobOfTheDefaultProjectGetsOnlyItsKey() throws IOException {
         var job = new JobFolder(folder.resolve("job"));
         job.create();
         var program = new Submission.Program("Main", List.of(), Map.of());
         var submission =
                 new Submission("app", program, new Manifest(List.of()), ClassVersion.NONE, OptionalLong.empty());
-        Path tokenFile = Files.writeString(folder.resolve("cluster.secret"), TOKEN);
-        return new JobAccess(
-                        Map.of(), new Confinement(TOKEN, Map.of(), () -> confinesDefault), tokenFile, SecretMask.NONE)
-                .grant(job, submission, List.of(jar))
+        Map<String, String> variables = new JobAccess(Map.of(), new Confinement(TOKEN, Map.of()), SecretMask.NONE)
+                .grant(job, submission, List.of())
                 .variables();
-    }
 
-    @Test
-    void aProgramOnTheNodesRuntimeFindsItsTokenInBothVariables() throws IOException {
-        Map<String, String> variables = variablesOfJarWith("Main.class");
-
-        assertEquals(variables.get("MOBULA_JOB_TOKEN"), variables.get("MOBULA_TOKEN"));
-        assertEquals(TOKEN, JobToken.redeem(variables.getOrDefault("MOBULA_TOKEN", "")));
-        assertFalse(variables.toString().contains(TOKEN));
-    }
-
-    @Test
-    void aProgramWithItsOwnRuntimeFindsATokenFileWhereEarlierReleasesLook() throws IOException {
-        Map<String, String> variables = variablesOfJarWith("io/mobula/driver/ConnectTarget.class");
-
-        assertFalse(variables.containsKey("MOBULA_TOKEN"));
-        assertEquals(TOKEN, Files.readString(Path.of(variables.getOrDefault("MOBULA_DIR", ""), "token")));
-    }
-
-    @Test
-    void aConfinedJobOfTheDefaultProjectGetsOnlyItsKey() throws IOException {
-        confinesDefault = true;
-        String redeemed = JobToken.redeem(variablesOfJarWith("Main.class").getOrDefault("MOBULA_TOKEN", ""));
-        assertEquals(ProjectTokens.key(Token.of(TOKEN), ProjectName.DEFAULT), redeemed);
+        assertEquals(Set.of("MOBULA_JOB_TOKEN"), variables.keySet());
+        assertEquals(
+                ProjectTokens.key(Token.of(TOKEN), ProjectName.DEFAULT),
+                JobToken.redeem(variables.getOrDefault("MOBULA_JOB_TOKEN", "")));
     }
 }

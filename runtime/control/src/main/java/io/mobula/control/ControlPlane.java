@@ -201,9 +201,12 @@ public final class ControlPlane {
 
     private ProcessId awaitJoined(List<String> controlNodes, ControlSettings settings) {
         Duration limit = settings.timing().requestLimit();
+        var tlsCheck = new TlsJoinCheck(settings.tls());
         try {
-            if (wait == Wait.UNLIMITED || !replica.map(LocalReplica::hasFolder).orElse(false))
-                return awaitOrRefuse(controlNodes, settings);
+            if (wait == Wait.UNLIMITED
+                    || tlsCheck.provesToken()
+                    || !replica.map(LocalReplica::hasFolder).orElse(false))
+                return awaitOrRefuse(controlNodes, settings, tlsCheck);
             return joined.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             for (Throwable t = e; t != null; t = t.getCause()) if (t instanceof MobulaException coded) throw coded;
@@ -221,9 +224,8 @@ public final class ControlPlane {
     }
 
     /** Waits until this node has joined. While no control node answers, checks whether TLS is the cause, so that the error names it. */
-    private ProcessId awaitOrRefuse(List<String> controlNodes, ControlSettings settings)
+    private ProcessId awaitOrRefuse(List<String> controlNodes, ControlSettings settings, TlsJoinCheck tlsCheck)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var tlsCheck = new TlsJoinCheck(settings.tls());
         String own = membership.orElseThrow().address();
         List<String> others =
                 controlNodes.stream().filter(node -> !node.equals(own)).toList();
@@ -234,11 +236,7 @@ public final class ControlPlane {
                 return joined.get(Math.clamp(left, 1, TLS_CHECK_INTERVAL.toNanos()), TimeUnit.NANOSECONDS);
             } catch (TimeoutException noAnswer) {
                 Optional<String> problem = tlsCheck.problemAt(others);
-                if (problem.isPresent() && !joined.isDone())
-                    throw new ConnectionException(
-                            ErrorCode.TLS_REFUSED,
-                            problem.get() + ". Give both sides certificates of one CA (docs/security.md).",
-                            noAnswer);
+                if (problem.isPresent() && !joined.isDone()) throw tlsCheck.refusal(problem.get(), noAnswer);
                 if (left <= 0) throw noAnswer;
             }
         }

@@ -1,8 +1,11 @@
 package io.mobula.control;
 
+import io.mobula.api.error.ConnectionException;
+import io.mobula.api.error.ErrorCode;
 import io.mobula.tls.Credentials;
 import io.mobula.tls.TlsErrorText;
 import io.mobula.tls.TlsProbe;
+import io.mobula.tls.TokenCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -28,6 +31,24 @@ final class TlsJoinCheck {
         this.tls = tls;
     }
 
+    /** Whether this node's key follows from its token, so that a foreign certificate means another token. */
+    boolean provesToken() {
+        return tls.filter(TokenCertificate::isIn).isPresent();
+    }
+
+    /** @param problem from {@link #problemAt} */
+    ConnectionException refusal(String problem, Exception cause) {
+        return provesToken()
+                ? new ConnectionException(
+                        ErrorCode.TOKEN_REFUSED,
+                        problem + ". Give all nodes the same token and the same tls.mode.",
+                        cause)
+                : new ConnectionException(
+                        ErrorCode.TLS_REFUSED,
+                        problem + ". Give both sides certificates of one CA (docs/security.md).",
+                        cause);
+    }
+
     /** The TLS problem that keeps this node out; empty if at least one control node may still accept it. */
     Optional<String> problemAt(List<String> memberships) {
         Optional<String> last = Optional.empty();
@@ -51,8 +72,7 @@ final class TlsJoinCheck {
         }
     }
 
-    private static Optional<String> secured(Credentials credentials, Socket socket, String host, int port)
-            throws IOException {
+    private Optional<String> secured(Credentials credentials, Socket socket, String host, int port) throws IOException {
         try (SSLSocket secure = credentials.dialingSocket(socket, host, port)) {
             secure.setSoTimeout(TIMEOUT_MILLIS);
             secure.startHandshake();
@@ -62,7 +82,9 @@ final class TlsJoinCheck {
         } catch (SocketTimeoutException content) {
             return Optional.empty();
         } catch (SSLException e) {
-            return Optional.of(TlsErrorText.reason(e));
+            return provesToken()
+                    ? TlsErrorText.certificate(e).map(_ -> "its key does not follow from this node's token")
+                    : Optional.of(TlsErrorText.reason(e));
         }
     }
 

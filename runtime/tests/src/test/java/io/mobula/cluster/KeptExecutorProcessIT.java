@@ -54,7 +54,7 @@ class KeptExecutorProcessIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = LocalCluster.start(1, List.of("api.port=off", "executor.confine-default=on"));
+        cluster = LocalCluster.start(1, List.of("api.port=off"));
     }
 
     @AfterAll

@@ -23,7 +23,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The credential of a submitted job or of an executor's steps: a random key, and the path of a file that holds the project's
- * key or the cluster's token, encrypted with that random key.
+ * key, encrypted with that random key.
  * Only the job's account can read the file, and the node deletes it when the job ends. No node and no server
  * accepts the job's token itself, so it is useless to someone who reads it in a log (ADR 89).
  */

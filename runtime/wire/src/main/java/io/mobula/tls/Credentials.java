@@ -70,6 +70,11 @@ public final class Credentials {
         return new Credentials(Pem.certificates(ca), Optional.empty());
     }
 
+    /** Credentials with a self-signed certificate, which trust only holders of the same key. */
+    static Credentials trustingOnly(Own own) throws BadCertificateException {
+        return new Credentials(own.chain(), Optional.of(own));
+    }
+
     private static X509TrustManager trust(List<X509Certificate> authorities)
             throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");

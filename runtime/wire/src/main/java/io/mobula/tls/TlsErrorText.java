@@ -20,7 +20,7 @@ public final class TlsErrorText {
     }
 
     /** The problem with the peer's certificate, as a clause; empty if the failure has another reason. */
-    static Optional<String> certificate(Throwable failure) {
+    public static Optional<String> certificate(Throwable failure) {
         for (Throwable t = failure; t != null; t = t.getCause()) {
             if (t instanceof CertificateExpiredException) return Optional.of("its certificate has expired");
             if (t instanceof CertificateNotYetValidException) return Optional.of("its certificate is not valid yet");

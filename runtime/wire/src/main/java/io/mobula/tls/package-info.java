@@ -1,5 +1,5 @@
 /**
- * TLS for the runtime: reads certificates from PEM files, verifies them, and creates TLS engines. Does not create certificates.
+ * TLS for the runtime: reads certificates from PEM files, verifies them, and creates TLS engines. Creates only the certificate that follows from the cluster's token.
  *
  * <p>Depends only on the JDK. Uses only TLS 1.3. Never resumes a TLS session, so every connection is fully verified.
  *

@@ -65,11 +65,15 @@ class JobCredentialsProcessIT {
                 .orElseThrow();
         ConnectOptions asJob = ConnectOptions.to(node.address()).withToken(token);
 
-        try (Mobula mobula = Mobula.connect(asJob)) {
-            mobula.secrets().set("of-job", "set by the job");
-        }
         try (Mobula mobula = node.connect()) {
-            assertEquals("set by the job", mobula.secrets().read("of-job").reveal());
+            mobula.secrets().set("for-job", "set by an admin");
+        }
+        try (Mobula mobula = Mobula.connect(asJob)) {
+            assertEquals("set by an admin", mobula.secrets().read("for-job").reveal());
+            assertEquals(
+                    ErrorCode.ACCESS_DENIED,
+                    assertThrows(MobulaException.class, () -> mobula.secrets().set("for-job", "changed"))
+                            .code());
         }
 
         node.api().post("/api/jobs/own/stop").ok();

@@ -110,14 +110,6 @@ class NodeRolesProcessIT {
     }
 
     @Test
-    void aNodeCanLeaveTheClustersTokenToTheDefaultProject(@TempDir Path other) throws Exception {
-        try (var trusting = new TwoTeams(other, "executor.confine-default=off");
-                Mobula session = Mobula.connect(trusting.as(TwoTeams.TOKEN))) {
-            assertEquals(0, TeamWork.runs(session, "ads"));
-        }
-    }
-
-    @Test
     void aCommandThatCallsMobulaIsARunnerOfItsProject() throws Exception {
         String key = JobToken.redeem(TeamWork.variable(sales, JobToken.VARIABLE));
         teams.run(key, "runs list").ok();

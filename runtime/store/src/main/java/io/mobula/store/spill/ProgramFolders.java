@@ -5,7 +5,6 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,10 +26,7 @@ final class ProgramFolders {
 
     /** A new folder, which is not created yet. */
     static SpillFolder next(Path parent) {
-        return new SpillFolder(
-                parent.resolve(OWN_PREFIX + COUNT.incrementAndGet()),
-                Disk.REAL,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        return new SpillFolder(parent.resolve(OWN_PREFIX + COUNT.incrementAndGet()), Disk.REAL);
     }
 
     static synchronized void removeLeft(Path parent) {

@@ -1,5 +1,6 @@
 package io.mobula.store.spill;
 
+import io.mobula.api.spi.PrivateFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -8,7 +9,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.util.Optional;
 
 /** A folder for spilled objects, locked for this process. Confined to the thread that writes. */
@@ -23,14 +23,11 @@ final class SpillFolder {
 
     final Path path;
     private final Disk disk;
-    private final FileAttribute<?>[] attributes;
     private Optional<FileChannel> lock = Optional.empty();
     /** True once the files of an earlier process were deleted. */
     private boolean own;
 
-    /** @param attributes of the folder, when it is created */
-    SpillFolder(Path path, Disk disk, FileAttribute<?>... attributes) {
-        this.attributes = attributes;
+    SpillFolder(Path path, Disk disk) {
         this.path = path;
         this.disk = disk;
     }
@@ -39,7 +36,7 @@ final class SpillFolder {
     void open() throws IOException {
         if (lock.isPresent() && Files.isDirectory(path)) return;
         unlock();
-        Files.createDirectories(path, attributes);
+        Files.createDirectories(PrivateFolder.ensure(path));
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             FileLock held = channel.tryLock();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.call.TestPorts;
+import io.mobula.call.Token;
 import io.mobula.cli.certificate.TestAuthority;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.core.control.ControlEntry;
@@ -12,6 +13,7 @@ import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Job;
 import io.mobula.core.id.ProcessId;
 import io.mobula.tls.Credentials;
+import io.mobula.tls.TokenCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +126,19 @@ class RatisTlsIT {
         for (int i = 1; i <= 20; i++)
             leader.log.submit(job(i)).toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
         for (Replica replica : open) assertTrue(reaches(replica.jobs, 20), "a replica did not hear of everything");
+    }
+
+    @Test
+    void onlyReplicasWithTheSameTokenAgree() throws Exception {
+        start(
+                Stream.of("ours", "ours", "another")
+                        .map(token ->
+                                Optional.of(TokenCertificate.credentials(Token.of(token)::authenticate, "127.0.0.1")))
+                        .toList(),
+                2);
+        leader().log.submit(job(1)).toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        assertTrue(reaches(open.get(1).jobs, 1));
+        assertEquals(0, open.get(2).jobs.get());
     }
 
     @Test
