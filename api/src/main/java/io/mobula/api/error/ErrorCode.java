@@ -326,8 +326,8 @@ public enum ErrorCode {
      */
     FILES_NOT_SENT(JobException.class),
     /**
-     * Work has changed a file that has another content in the program's folder. Both versions are kept. Remedy: Give
-     * each task a file of its own, or name scratch files in {@code .mobulaignore}.
+     * Work has changed, moved or deleted a file, and the program's folder cannot end as in a plain run. No version is
+     * lost. Remedy: Follow the message. Give each task a file of its own, or name scratch files in {@code .mobulaignore}.
      */
     FILE_CONFLICT(JobException.class),
     /**
