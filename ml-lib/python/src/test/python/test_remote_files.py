@@ -1,5 +1,6 @@
 """Files follow calls. On a cluster, `MOBULA_FILES=copy` gives each node a copy, as another machine would have."""
 
+import hashlib
 import os
 import pickle
 import subprocess
@@ -342,6 +343,24 @@ def test_generated_programs_see_and_leave_the_folder_of_a_plain_run(run):
     """
     ended = run({"scripts/main.py": script}, "copy")
     assert ended.stdout == "[]\n", ended.stderr
+
+
+def test_a_worker_notes_the_size_at_which_it_has_begun_to_append(tmp_path):
+    script = """if 1:
+        import os
+        from mobula._worker import appends
+        appends.note_in(os.getcwd())
+        for name, modes in {"lines": "aa", "table": "wa", "model": "aw", "../outside": "a"}.items():
+            for mode in modes:
+                with open(name, mode) as file:
+                    file.write("row")
+    """
+    for name in "files", "appends":
+        (tmp_path / name).mkdir()
+    variables = os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
+    subprocess.run([sys.executable, "-c", script], cwd=tmp_path / "files", env=variables, check=True)
+    notes = {note.name: os.readlink(note) for note in (tmp_path / "appends").iterdir()}
+    assert notes == {hashlib.sha256(b"lines").hexdigest(): "0", hashlib.sha256(b"table").hexdigest(): "3"}
 
 
 @on_cluster

@@ -56,6 +56,9 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     /** Empty while nothing must be done so that files follow calls. */
     private volatile Optional<LocalFolder> local = Optional.empty();
 
+    /** Present in place on another machine, if the kernel there remembers the names of folders. */
+    private volatile Optional<NfsNode> nfs = Optional.empty();
+
     /** In place, the file that appears when a node gets a copy for lasting work. */
     private volatile Optional<Path> stateOfCopies = Optional.empty();
 
@@ -113,6 +116,8 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         if (isLate && kept.find(link.program()).isEmpty()) keep();
         stateOfCopies = Optional.of(kept.stateOfCopies(link.program()));
         joinCopies();
+        if (!isLate && !welcome.getIsSameMachine() && link.usesNfs(original))
+            nfs = Optional.of(new NfsNode(link, versions, original));
         awaitNewest();
     }
 
@@ -199,26 +204,32 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public long publish() {
-        local().ifPresent(LocalFolder::publish);
+        publishChanges();
         return versions.of(link.program());
+    }
+
+    private void publishChanges() {
+        nfs.ifPresent(NfsNode::publish);
+        local().ifPresent(LocalFolder::publish);
     }
 
     @Override
     public void publishResult() {
-        local().ifPresent(LocalFolder::publish);
+        publishChanges();
         Optional<String> conflict = local.map(LocalFolder::takeConflict);
         if (conflict.isPresent()) throw new JobException(ErrorCode.FILE_CONFLICT, conflict.get(), null);
     }
 
     @Override
     public boolean isBehind() {
-        return local().isPresent() && local.orElseThrow().lacks(versions.of(link.program()));
+        return (local().isPresent() && local.orElseThrow().lacks(versions.of(link.program())))
+                || (nfs.isPresent() && nfs.orElseThrow().lacks(versions.of(link.program())));
     }
 
     /** A repeated task must see the files that its lost attempt has returned. The versions of another job mean nothing here. */
     @Override
     public void awaitCaller(Message.Push push) {
-        if (local().isEmpty()) return;
+        if (local().isEmpty() && nfs.isEmpty()) return;
         if (push.attempt() > 1) awaitNewest();
         else if (!push.dependencies().isEmpty()) awaitKnown();
         else if (push.job().equals(link.program())) await(((EncodedWork) push.work()).filesVersion());
@@ -226,6 +237,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     }
 
     void await(long version) {
+        if (nfs.isPresent()) nfs.orElseThrow().await(version);
         if (local().isPresent()) local.orElseThrow().await(version);
     }
 
@@ -373,6 +385,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     public void close() {
         stateOfCopies = Optional.empty();
         local.ifPresent(LocalFolder::close);
+        nfs.ifPresent(NfsNode::close);
         versions.forget(link.program());
     }
 }

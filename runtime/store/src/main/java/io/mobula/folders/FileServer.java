@@ -136,6 +136,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final AtomicBoolean isGreeted = new AtomicBoolean();
     private final AtomicBoolean hasLastingWork = new AtomicBoolean();
     private volatile Optional<HomeFolder> own = Optional.empty();
+    private volatile Optional<NfsProgram> nfs = Optional.empty();
     private volatile boolean hasOtherWriters;
 
     /** Whether another machine writes to the folder itself, which the kernel does not report. */
@@ -160,8 +161,9 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     /** Only notes that something has changed. The files are read when an executor asks. */
     @Override
     public long publish() {
-        if (own.isEmpty()) return 0;
-        long version = own.get().served().watch.news();
+        if (own.isEmpty() && nfs.isEmpty()) return 0;
+        long version = (own.isEmpty() ? 0 : own.get().served().watch.news())
+                + (nfs.isEmpty() ? 0 : nfs.get().news());
         if (version > versions.of(self)) versions.heard(self, version);
         return version;
     }
@@ -269,7 +271,9 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         try {
             Place place = Place.await(from, () -> executors.placeOf(from));
             if (isClosed) throw new IOException("the program has ended");
-            fill(reply, from, place, FileQuestion.parseFrom(question));
+            FileQuestion asked = FileQuestion.parseFrom(question);
+            if (asked.getOtherFolder().equals(NfsFolders.SUBJECT)) fillForNfs(reply, asked);
+            else fill(reply, from, place, asked);
         } catch (Exception failure) {
             reply.setFailure(FileFailures.describe(failure));
         }
@@ -290,7 +294,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 if (question.getWorksInPlace() && !place.isSameMachine) hasUnseenWriters = true;
                 own.ifPresent(
                         folder -> folder.served().watch.suspect(Consent.FILE)); // makes a version, so all copies ask
-                reply.setVersion(publish());
+                reply.setVersion(own.isEmpty() ? 0 : publish());
             }
             case LIST -> {
                 ServedFolder folder = folderOf(question);
@@ -305,6 +309,15 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
             case PROGRESS -> noteProgress(question, place);
             case GOODBYE, QUESTION_NOT_SET -> throw new IOException("the program's Mobula is older than the node's");
         }
+    }
+
+    /** A page must have all changes of its version, and the version of a report must count that report. */
+    private void fillForNfs(FileReply.Builder reply, FileQuestion question) throws IOException {
+        synchronized (this) {
+            if (nfs.isEmpty()) nfs = Optional.of(new NfsProgram(root));
+        }
+        reply.setVersion(publish()).setPage(nfs.orElseThrow().answer(question));
+        if (question.hasCommit()) reply.setVersion(publish());
     }
 
     private void noteUnfetched() {
@@ -414,5 +427,6 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     public void close() {
         isClosed = true;
         own.ifPresent(HomeFolder::close);
+        nfs.ifPresent(NfsProgram::close);
     }
 }

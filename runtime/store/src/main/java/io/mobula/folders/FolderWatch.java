@@ -51,6 +51,10 @@ final class FolderWatch implements AutoCloseable {
             return (kinds & Inotify.CLOSED) != 0;
         }
 
+        boolean changesName() {
+            return isReplaced() || (kinds & Inotify.CREATED) != 0;
+        }
+
         boolean hasNewAttributes() {
             return (kinds & Inotify.ATTRIBUTES) != 0;
         }

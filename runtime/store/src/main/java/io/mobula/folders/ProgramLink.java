@@ -3,6 +3,8 @@ package io.mobula.folders;
 import com.google.protobuf.ByteString;
 import io.mobula.core.id.ProcessId;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Future;
 
@@ -21,6 +23,15 @@ public interface ProgramLink extends FolderLink {
     Future<ByteString> send(ProcessId process, ByteString question);
 
     boolean hasEnded();
+
+    /** Whether this machine reaches the folder over NFS. */
+    default boolean usesNfs(Path folder) {
+        try {
+            return Files.getFileStore(folder).type().startsWith("nfs");
+        } catch (IOException unknownMount) {
+            return false;
+        }
+    }
 
     @Override
     default ProcessId server() {

@@ -62,6 +62,7 @@ class FilesPropertyTest {
         for (int start = 0; start < 2; start++)
             try (var cluster = new SmallCluster(base)) {
                 var nodes = new ArrayList<>(List.of(cluster.node(1), cluster.node(2)));
+                cluster.isOnNfs = start == 1;
                 if (seed % 5 == 0) nodes.add(cluster.nodeWithSharedDisk(3));
                 for (int call = 0; call < 15; call++) {
                     change(random, plain, project);

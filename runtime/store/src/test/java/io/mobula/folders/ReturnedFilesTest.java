@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import static io.mobula.folders.SmallCluster.contents;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -14,6 +15,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
+import io.mobula.code.Sha256;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -264,10 +266,54 @@ class ReturnedFilesTest {
     }
 
     @Test
+    void theNoteOfAPythonWorkerMakesAClosedFileALog() throws IOException {
+        for (FileClient node : List.of(cluster.node(1), cluster.node(2))) {
+            Path copy = node.workingFolder();
+            Files.createSymbolicLink(
+                    copy.resolveSibling("appends").resolve(Sha256.of("noted".getBytes(UTF_8))), Path.of("0"));
+            for (String name : List.of("noted", "written")) write(copy, name, "row\n");
+            node.publishResult();
+        }
+        assertEquals(Map.of("noted", "row\nrow\n", "written", "row\n"), contents(project));
+    }
+
+    @Test
     void aLineThatIsAppendedWhileALogIsUpdatedFollowsTheUpdate() throws IOException {
         Path log = write(base, "log", "own\nlate\n");
         LogFiles.update(log, "own\n".length(), write(base, "draft", "other\nown\n"));
         assertEquals("other\nown\nlate\n", Files.readString(log));
+    }
+
+    /** Opening a folder is what makes an NFS client forget the names that it has looked up there. */
+    @Test
+    void overNfsEachMachineOpensTheFoldersInWhichAnotherHasMadeAFile() throws IOException {
+        cluster.isOnNfs = true;
+        Path results = Files.createDirectories(project.resolve("results/run"));
+        FileClient node = cluster.nodeWithSharedDisk(1);
+        try (Inotify kernel = Inotify.open().orElseThrow()) {
+            assertTrue(kernel.watchOpens(results).isPresent());
+            long questions = cluster.questions.get();
+            node.await(cluster.server.publish());
+            node.publishResult();
+            assertEquals(questions, cluster.questions.get());
+
+            write(results, "of task", "");
+            node.publishResult();
+            assertTrue(hasOpenedFolder(kernel));
+
+            node.awaitKnown();
+            write(results, "of program", "");
+            var _ = hasOpenedFolder(kernel);
+            node.await(cluster.server.publish());
+            assertTrue(hasOpenedFolder(kernel));
+        }
+        assertEquals(0, cluster.bytesFromProgram.get());
+    }
+
+    private static boolean hasOpenedFolder(Inotify kernel) {
+        var names = new ArrayList<String>();
+        kernel.drain(event -> names.add(event.name()));
+        return names.contains("");
     }
 
     @Test

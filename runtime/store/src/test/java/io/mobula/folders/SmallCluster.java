@@ -47,6 +47,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     volatile Callable<?> beforeFetch = () -> true;
     volatile boolean hasEnded;
     volatile boolean areOthersOver;
+    volatile boolean isOnNfs;
 
     /** The node that is on the program's machine. */
     volatile int laptop = -1;
@@ -164,6 +165,11 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
         @Override
         public BlobFetcher fetcherOf(ProcessId process) {
             return cluster.fetcherOf(process);
+        }
+
+        @Override
+        public boolean usesNfs(Path folder) {
+            return cluster.isOnNfs;
         }
 
         @Override
