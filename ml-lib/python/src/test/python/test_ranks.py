@@ -88,8 +88,9 @@ def test_a_script_runs_as_under_python_itself(java, project, end):
 @pytest.mark.parametrize(("script", "message"), [("fit.py", "SystemExit: 2"), ("other.py", "has no script other.py")])
 def test_a_script_that_fails_or_is_missing_fails_its_rank(java, project, script, message):
     project({"fit.py": "raise SystemExit(2)"})
-    with pytest.raises(Failure, match=message):
+    with pytest.raises(Failure, match=message) as failure:
         java.call("mobula._worker.rank:run_script", script, [], 0)
+    assert "exits.py" not in failure.value.traceback
 
 
 @pytest.mark.parametrize(

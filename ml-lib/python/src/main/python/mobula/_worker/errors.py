@@ -6,6 +6,7 @@ import traceback
 from mobula._errors import JavaError, TargetError, UnfitValue
 from mobula._protocol.messages import Failed
 from mobula._raised import summary, type_name
+from mobula._remote import exits
 from mobula._snapshot import code_hash
 
 _OWN_FOLDERS = tuple(
@@ -42,6 +43,6 @@ def _trim(first: traceback.TracebackException) -> None:
 
 
 def _is_machinery(file: str) -> bool:
-    return file.startswith((*_OWN_FOLDERS, "<frozen importlib", "<frozen runpy")) or file.endswith(
+    return file.startswith((*_OWN_FOLDERS, exits.__file__, "<frozen importlib", "<frozen runpy")) or file.endswith(
         "/importlib/__init__.py"
     )
