@@ -46,6 +46,7 @@ print(sys.modules["job"].objective(None))
 def upload(project, server, monkeypatch):
     """Runs a script as `python job.py ARGUMENTS` would, and returns the files of its upload."""
     server.answers["/definitions"] = STARTED
+    project({".mobulaproject": "send = variables"})
 
     def upload(value, top="", arguments="", main="pass", file="job.py", **options):
         text = SCRIPT.format(value=value, top=top, main=main)
@@ -108,6 +109,13 @@ def test_a_trial_sees_the_command_line(upload, in_worker, capsys, value, top):
 def test_only_arguments_that_trials_read_change_the_code_of_a_retry(upload, value, top, later, is_same):
     first = upload(value, top, "--epochs 2")
     assert (code_of(upload(value, top, later, retry_run="fit-1")) == code_of(first)) == is_same
+
+
+def test_a_command_line_needs_consent(upload, in_worker, project):
+    project({".mobulaproject": "send = ignored-files"})
+    files = upload("args.epochs", "args = options()", "--epochs 50 --retry hunter2")
+    assert ".mobula-globals.json" not in files and not any(b"hunter2" in content for content in files.values())
+    assert "send = variables" in in_worker(files).stderr
 
 
 def test_the_command_line_of_a_tool_stays_behind(project, server, monkeypatch, capsys):

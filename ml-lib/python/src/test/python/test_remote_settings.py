@@ -11,7 +11,7 @@ from remote_tools import CLUSTER, LIMIT_SECONDS
 
 import mobula
 from mobula._remote import variable_guard
-from mobula._settings.checksums import checksum_of_text
+from mobula._settings import defaults
 
 PATHS = os.pathsep.join(filter(None, [str(Path(mobula.__file__).parents[1]), os.environ.get("PYTHONPATH")]))
 
@@ -248,12 +248,20 @@ def test_only_a_read_of_a_variable_that_has_stayed_behind_fails(monkeypatch, req
     def number(name):
         return int(os.environ.get(name, 5))
 
-    request.addfinalizer(lambda: variable_guard.expect({}, None))
-    monkeypatch.setenv("SAME", "50")
+    def with_default():
+        return os.environ.setdefault("BY_DEFAULT", "50"), defaults.line_of(sys._getframe())
+
+    request.addfinalizer(lambda: variable_guard.expect((), {}, None))
+    monkeypatch.setenv("SENT", "50")
+    monkeypatch.setenv("OF_NODE", "7")
     monkeypatch.setenv("BY_DEFAULT", "")
+    line = with_default()[1]
     monkeypatch.delenv("BY_DEFAULT")
-    variable_guard.expect(dict.fromkeys(["ROUNDS", "SAME", "BY_DEFAULT"], checksum_of_text("50")), "Agree")
-    assert (number("SAME"), number("OTHER"), os.environ.setdefault("BY_DEFAULT", "50")) == (50, 5, "50")
-    assert "ROUNDS" not in os.environ.copy()
-    with pytest.raises(ValueError, match=r"variable ROUNDS.* Agree"):
-        number("ROUNDS")
+    variable_guard.expect(["SENT", "NOT_HERE"], {"ROUNDS": "", "OF_NODE": "", "BY_DEFAULT": line}, "Agree")
+    with pytest.raises(ValueError, match="variable BY_DEFAULT"):
+        os.environ.setdefault("BY_DEFAULT", "50")
+    assert (number("SENT"), number("OTHER"), with_default()[0]) == (50, 5, "50")
+    assert "ROUNDS" not in os.environ.copy() and {**os.environ}["OF_NODE"] == "7"
+    for name in "ROUNDS", "OF_NODE", "NOT_HERE":
+        with pytest.raises(ValueError, match=f"variable {name}.* Agree"):
+            number(name)

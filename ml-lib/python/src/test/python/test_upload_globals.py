@@ -91,6 +91,7 @@ class Upload:
 @pytest.fixture
 def upload(project, server, tmp_path):
     server.answers["/definitions"] = STARTED
+    project({".mobulaproject": "send = variables"})
 
     def upload(task, top="", main="pass", arguments="", call="start(flow)", **variables):
         text = JOB.format(task=task, top=textwrap.dedent(top), main=main, call=call)
@@ -305,13 +306,13 @@ def test_an_upload_of_the_last_release_runs_unless_it_lacks_a_value(upload, chec
 
 
 def test_a_read_of_a_variable_on_a_cluster_that_was_started_by_hand_gets_a_note(upload):
-    task = "os.environ.copy(); return os.getenv('stage'.upper()), os.getenv('SAME')"
-    done = upload(task, STAGE="production", SAME="1", UNREAD="a")
-    worker = done.in_worker(SAME="1", UNREAD="b")
+    task = "os.environ.copy(); return os.getenv('stage'.upper())"
+    done = upload(task, STAGE="production", UNREAD="a")
+    worker = done.in_worker(UNREAD="b")
 
     [note] = worker.stderr.splitlines()
     assert "variable STAGE" in note and 'connect(env={"STAGE": value})' in note
-    assert (worker.stdout, done.notes) == ("(None, '1')\n", "")
+    assert (worker.stdout, done.notes) == ("None\n", "")
     assert not any(b"production" in content for content in done.files.values())
 
 
@@ -321,7 +322,6 @@ def test_a_read_of_a_variable_on_a_cluster_that_was_started_by_hand_gets_a_note(
         ("return os.getenv('STAGE')", ""),
         ("return os.getenv('stage'.upper())", ""),
         ("return os.environ.setdefault('STAGE', 'test')", ""),
-        ("return os.environ.setdefault('STAGE', 'prod')", "'prod'\n"),
         ("if 'STAGE' not in os.environ: os.environ['STAGE'] = 'prod'", "None\n"),
         ("return sys.argv and 1 or os.getenv('STAGE')", "1\n"),
     ],
@@ -331,3 +331,19 @@ def test_a_read_of_a_variable_fails_on_a_cluster_that_another_program_has_starte
     worker = upload(task, main=f"mobula.connect; {starter}", STAGE="prod").in_worker()
     assert worker.stdout == output
     assert ("WithheldVariableError: The code reads the environment variable STAGE" in worker.stderr) != bool(output)
+
+
+def test_a_variable_that_the_program_has_from_a_default_needs_no_consent(upload):
+    starter = "mobula._client.cluster.starter_of = lambda _: mobula._settings.starter.Starter('python3', '', {})"
+    done = upload("return os.environ['STAGE']", "os.environ.setdefault('STAGE', 'test')", f"mobula.connect; {starter}")
+    worker = done.in_worker()
+    assert (worker.stdout, worker.stderr) == ("'test'\n", "")
+
+
+def test_a_sweep_that_does_not_name_the_command_line_lacks_it(upload):
+    done = upload(
+        "return 'USE' in os.environ and eval('sys.argv')[1] == 'a'", "", "pass", "hunter2", "sweep('fit', task)"
+    )
+    assert not any(b"hunter2" in content for content in done.files.values())
+    assert done.in_worker().stdout == "False\n"
+    assert "command line, which this worker lacks" in done.in_worker(USE="1").stderr

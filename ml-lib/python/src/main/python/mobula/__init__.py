@@ -4,6 +4,7 @@ import os as _os
 from typing import TYPE_CHECKING
 
 from mobula._errors import DefinitionError, Mistake, MobulaError, RunFailed, StepFailed
+from mobula._settings import defaults as _defaults  # noqa: F401 - as the next one
 from mobula._settings import main_part as _main_part  # noqa: F401 - it must see the imports and lines that follow
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deployment_file
 from mobula.training import Worker, current_worker

@@ -1,6 +1,5 @@
 """Gives the node of `mobula submit SCRIPT.py` this interpreter and its packages. `ScriptJobs` runs it in Java."""
 
-import json
 import os
 import shlex
 import sys
@@ -10,7 +9,6 @@ from typing import Any
 
 import mobula
 from mobula._launcher import ON_NODE
-from mobula._remote import variable_guard
 from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._values import moved_paths
 from mobula.util.scheduling_strategies import NodeAffinitySchedulingStrategy
@@ -27,7 +25,6 @@ def leave_interpreter(original: bytes, top: str, home: str) -> None:
     variables |= {name: os.environ[name] for name in ["TZDIR"] if name in os.environ}
     if Path(home, "withheld").exists():
         variables["MOBULA_WITHHELD_IN"] = home
-        Path(home, "checksums.json").write_text(json.dumps(variable_guard.lacking()[0]))
     Path(home, "python").write_text(
         f"export {shlex.join(f'{name}={value}' for name, value in variables.items())}\n"
         f'PATH={shlex.quote(os.path.dirname(sys.executable))}:$PATH exec {shlex.quote(sys.executable)} "$@"\n'

@@ -30,6 +30,7 @@ from mobula._flow.inputs import (
 from mobula._flow.workflow import Workflow, require_workflow
 from mobula._libraries import preview
 from mobula._libraries.settings import StepStart
+from mobula._settings.folder import is_local
 from mobula._settings.variables import check_named
 from mobula._values import models, pickles
 from mobula._values.plain import json_bytes, to_json
@@ -72,7 +73,7 @@ def connect(
             "A worker imports this module, and would start the work again. Put the code that calls mobula.connect()"
             ' under `if __name__ == "__main__":`'
         )
-    program = Program(dict(env or {}), dict(secrets or {}), None)
+    program = Program(dict(env or {}), dict(secrets or {}), None, is_local(address))
     check_named(program.env, program.secrets)
     api = cluster.find(address, token, project)
     api.request("GET", "/workflows", {"limit": 1})  # a wrong address or token fails here, and at once

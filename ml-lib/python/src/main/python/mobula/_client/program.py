@@ -4,6 +4,7 @@ import argparse
 import logging
 import os
 import pickle
+import re
 import sys
 from collections.abc import Iterator, Mapping
 from pathlib import Path
@@ -12,8 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from mobula._libraries.settings import CodeReads, StepStart, json_files, listed, note
 from mobula._remote import received_settings, stored_changes
 from mobula._remote.stored_changes import OF_PROGRAM, StoredChange
-from mobula._remote.variable_guard import checksum_of
-from mobula._settings import changes, main_part, parts
+from mobula._settings import changes, defaults, main_part, parts
 from mobula._settings.reads import Global, Walk
 from mobula._settings.selection import Selected, Selector
 from mobula._settings.starter import Starter, is_setting, travels
@@ -30,6 +30,8 @@ _VARIABLE_REMEDY = (
     'Send a value with connect(env={"NAME": value}). Store a password with `mobula secret set`,'
     ' and send it with connect(secrets={"NAME": "its-name"})'
 )
+_CONSENT_REMEDY = "To send it, put the line 'send = variables' into the project's .mobulaproject"
+_UNREAD_REMEDY = "It travels only with code that names sys.argv or parse_args. Pass the values as arguments"
 
 
 class Program(NamedTuple):
@@ -37,6 +39,8 @@ class Program(NamedTuple):
     secrets: Mapping[str, str]
     starter: Starter | None
     """The program that has started the cluster with `connect()`. It may be this one."""
+    is_local: bool = False
+    """Whether the cluster is on this machine."""
 
     def files_for(
         self, target: str | None, folder: Path, snapshot: "Snapshot | None", step: StepStart
@@ -63,6 +67,13 @@ class Program(NamedTuple):
 
     def _files_of_code(self, reads: CodeReads, step: StepStart, staying: set[str]) -> dict[str, bytes]:
         arguments = [] if _only_reads_options(reads, step) else reads.arguments(step)
+        of_start: dict[str, object] = {"arguments": arguments} if arguments else {}
+        is_read = reads.is_parsed_by_value or reads.code.reads_arguments or reads.imports.reads_arguments
+        if arguments and not is_read:
+            of_start = {"withheld": [len(arguments), _UNREAD_REMEDY]}
+        elif arguments and not self._may_send_arguments(reads.project.folder):
+            of_start = {"withheld": [len(arguments), _CONSENT_REMEDY]}
+            reads.withhold_arguments()
         selector = _selector(reads)
         selected = {one.place: one for one in _changed_globals(reads, selector, has_arguments=bool(arguments))}
         versions = [version for one in selected.values() for version in _with_epochs(one)]
@@ -74,7 +85,7 @@ class Program(NamedTuple):
         settings = received_settings.NONE._replace(
             changes=sent + stored_changes.withhold(unnamed, OF_PROGRAM),
             epochs=epochs | ({reads.project.main: 0} if reads.project.main else {}),
-            checksums={name: checksum_of(name, os.environ[name]) for name in sorted(filter(travels, staying))},
+            withheld=defaults.origins(filter(travels, staying)),
             remedy=_VARIABLE_REMEDY,
             rule="note" if self.starter is None else "error",
         )
@@ -85,7 +96,16 @@ class Program(NamedTuple):
             return selected[one.place].is_certain or not (step.sends_unread_arguments and has_checksum)
 
         digests = [(parts.name_of(*one.place), one.digest) for one in filter(counts, sent)]
-        return reads.files(step, arguments, digests) | {received_settings.FILE: pickle.dumps(settings, 5)}
+        files = reads.files(step, arguments if "arguments" in of_start else [], of_start, digests)
+        return files | {received_settings.FILE: pickle.dumps(settings, 5)}
+
+    def _may_send_arguments(self, folder: Path) -> bool:
+        """`Consent` reads the same line in Java. Any other text counts as a refusal."""
+        if self.is_local and os.environ.get("MOBULA_FILES") != "copy":
+            return True
+        file = next(filter(Path.is_file, (one / ".mobulaproject" for one in (folder, *folder.parents))), None)
+        lines = re.findall(r"^\s*send\s*=([^#\n]*)", file.read_text("utf-8-sig", "replace") if file else "", re.M)
+        return "variables" in map(str.strip, "".join(lines[-1:]).split(","))
 
 
 def _only_reads_options(reads: CodeReads, step: StepStart) -> bool:

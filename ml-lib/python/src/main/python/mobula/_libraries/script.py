@@ -20,7 +20,7 @@ from mobula._remote.functions import RemoteFunction
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
 from mobula._settings import checksums, logs
-from mobula._snapshot import VALUES_FILE, WORK, environment
+from mobula._snapshot import VALUES_FILE, WORK, environment, sent_code
 from mobula._snapshot.digest import digest
 from mobula._snapshot.module_path import editable_roots, own_roots
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
@@ -36,6 +36,14 @@ def collect_files() -> None:
 def value_of(argument: object) -> object:
     """An argument that is a ref stands for its value, as it does for a task."""
     return get(argument) if isinstance(argument, ObjectRef) else argument
+
+
+def _start_without(words: list[str], sent: list[str]) -> dict[str, object]:
+    """Stands for the command line in the archive, which nodes unpack. Other arguments give another archive."""
+    if not words:
+        return {}
+    mark = digest(bytes(current().ask("encrypt", ascii(sent).encode()))) if sent else ""
+    return {"withheld": [len(words), "A module in `preload` is imported without it"], "mark": mark}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -109,21 +117,29 @@ class Script:
     def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
         work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)
         reads, step = CodeReads(work, self._folder, self._snapshot), needs.step or OTHER_WORK
-        setting_files = reads.files(step, reads.arguments(step))
-        outside = surroundings(self._snapshot, self._texts, self._stand_in)
-        versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
-        versions["the command line or a global of a module"] = digest(setting_files.pop(checksums.FILE, None))
-
         held: list[Held] = []
         arrays: Arrays = []
         with packing.holding(held):
             files = self._snapshot.files(arrays)
+        sent_code.names.update(self._uses)
+        present = settings.to_store(current())  # after the code, which decides which globals travel
+        words = reads.arguments(step)
+        arguments = [] if isinstance(present.arguments, int) else words
+        if isinstance(present.arguments, int):
+            reads.withhold_arguments()
+        else:
+            present = present._replace(arguments=arguments)
+        setting_files = reads.files(step, arguments, _start_without(words, arguments))
+        outside = surroundings(self._snapshot, self._texts, present, self._stand_in)
+        versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
+        versions["the command line or a global of a module"] = digest(setting_files.pop(checksums.FILE, None))
+
         sent = {  # runs and deployments store it, so its keys stay
             "target": self.target,
             "values": pickle.PickleBuffer(files.pop(VALUES_FILE)),
             "arrays": arrays,
             "held": [packing.Inside(one) for one in held],
-            "settings": tuple(settings.of(current())),
+            "settings": tuple(settings.encrypted(present, current())),
             "log_level": logs.level(),
         }
         description: dict[str, object] = {

@@ -66,6 +66,10 @@ class CodeReads:
             self.with_checksums.add(one)
         return [(one[0], path, checksums.checksum_of_text(text)) for path, text in texts.items() if text]
 
+    def withhold_arguments(self) -> None:
+        """Drops the checksums of the globals that come from the command line."""
+        self._checksums = [one for one in self._checksums if (one[0], one[1][0]) not in self.from_arguments]
+
     def arguments(self, step: StepStart) -> list[str]:
         """The command line for the workers. Empty if it is that of a tool, such as Jupyter or pytest."""
         if not (step.sends_unread_arguments or self.is_parsed_by_value or self.code.reads_arguments):
@@ -77,8 +81,10 @@ class CodeReads:
             note("The code reads the command line, but gets only that of a script. Pass the values as arguments")
         return []
 
-    def files(self, step: StepStart, arguments: list[str], digests: Sequence[object] = ()) -> dict[str, bytes]:
-        """The file that counts as code has the digests of the sent values. The other has the command line."""
+    def files(
+        self, step: StepStart, arguments: list[str], of_start: Mapping[str, object], digests: Sequence[object] = ()
+    ) -> dict[str, bytes]:
+        """The file that counts as code has the digests of the sent values. The other has the entries for `start`."""
         counted: dict[str, object] = {self._target: self._checksums, "sent values": digests}
         is_covered = self._covers_arguments and self._covers_arguments <= self.with_checksums
         counts = self.is_parsed_by_value or (self.code.reads_arguments and not is_covered)
@@ -88,7 +94,7 @@ class CodeReads:
         loaded = [(one[0], path, self.project.loaded(one)) for one, path in reads]
         data = [(name, path, module and start.checksums_of(module, path)) for name, path, module in loaded]
         data = [one for one in data if one[2] != start.NO_NUMBERS]
-        of_start = {"arguments": arguments, "globals": data} if arguments or data else {}
+        of_start = {"arguments": [], "globals": data, **of_start} if of_start or data else {}
         return json_files({checksums.FILE: {key: one for key, one in counted.items() if one}, start.FILE: of_start})
 
 

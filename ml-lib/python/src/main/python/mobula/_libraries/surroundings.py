@@ -13,6 +13,8 @@ from typing import NamedTuple
 
 from mobula._names import MAIN
 from mobula._remote.modules import of as modules_of
+from mobula._remote.received_settings import NONE, Settings
+from mobula._remote.stored_changes import StoredChange
 from mobula._settings import changes
 from mobula._settings.starter import is_setting
 from mobula._snapshot import reader
@@ -57,8 +59,13 @@ class Surroundings(NamedTuple):
         return sorted(path for path in found - no_data if not _OF_SYSTEM.fullmatch(path))
 
 
-def surroundings(snapshot: Snapshot, texts: set[str], stand_in: StandIn | None = None) -> Surroundings:
-    """Takes the texts in the snapshot. A module counts as a whole, because any of its lines may prepare a function."""
+def surroundings(
+    snapshot: Snapshot, texts: set[str], sent: Settings = NONE, stand_in: StandIn | None = None
+) -> Surroundings:
+    """Takes the texts in the snapshot. A module counts as a whole, because any of its lines may prepare a function.
+
+    A value that stays behind does not count, because its digest could give it away.
+    """
     names = {used.partition(":")[0] for version in snapshot.versions.values() for used in version.uses} - {MAIN}
     if "import_module" in snapshot.words:
         names |= {*filter(_MODULE_NAME.fullmatch, texts)} - {Path(_script()).stem}
@@ -69,11 +76,12 @@ def surroundings(snapshot: Snapshot, texts: set[str], stand_in: StandIn | None =
         nodes = [node for statement in statements for node in ast.walk(statement)]
         words.update(getattr(node, "attr", getattr(node, "id", "")) for node in nodes)
         texts.update(node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str))
+    withheld = {one.place for one in sent.changes if isinstance(one, StoredChange) and one.problem}
     for change in changes.log.all():
-        if change.place.module in modules and change.place.path[-1] in words | texts:
+        if change.place not in withheld and change.place.module in modules and change.place.path[-1] in words | texts:
             with contextlib.suppress(Exception):  # it does not travel either
                 versions[f"the global {change.place}"] = Describer(snapshot.roots, stand_in).of(change.value).digest
-    for name in filter(is_setting, texts.intersection(os.environ)):
+    for name in filter(is_setting, texts.intersection(os.environ).difference(sent.withheld)):
         versions[f"the variable {name}"] = digest(os.environ[name])
         texts.add(os.environ[name])
     return Surroundings(versions, texts, snapshot.roots[0], {file.parent for file, _ in modules.values()})

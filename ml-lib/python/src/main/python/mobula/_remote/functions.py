@@ -75,10 +75,11 @@ class RemoteFunction(Constant):
             calls.check_arguments(calls.parameters(self._code.target), self.__name__, args, kwargs)
             self._checked = shape
         connection = current()
-        sent, code = self._sent_options(connection), self._code.held(connection)
+        sent = self._sent_options(connection)
         retried, shown = self._given.get("retry_exceptions"), options.for_worker(self._given, self._shown)
         unpacked = calls.Arguments(list(args), dict(kwargs), retried, shown, self._puts_each)
         packed, dependencies = unpacked.pack(self.__name__)
+        code = self._code.held(connection)  # after the arguments, whose code may name further globals
         arguments, made = packed.value(connection), connection.new_objects(max(1, self._results))
         connection.send(Submit(made, sent, code, arguments, dependencies))
         return calls.results(made, self._results)

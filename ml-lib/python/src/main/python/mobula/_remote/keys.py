@@ -56,8 +56,8 @@ class ActorsByKey(Constant):
         plain = {sent: given[name] for name, sent in _PLAIN_OPTIONS.items() if name in given}
         times = {sent: options.nanos(name, given[name]) for name, sent in _TIME_OPTIONS.items() if name in given}
         code = Code(kind, kind.__name__, outlives_program=True)
-        named = options.send(connection, {**own, **plain, **times}), code.held(connection)
         packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(kind.__name__)
+        named = options.send(connection, {**own, **plain, **times}), code.held(connection)
         with connection.waiting():
             if given.get("check_states", True):
                 state.try_on(kind, self._ask("sample_states"))

@@ -21,7 +21,7 @@ from mobula._protocol.connection import Connection
 from mobula._protocol.program_connection import ProgramConnection
 from mobula._remote import options
 from mobula._remote.settings import ProgramSettings, variables
-from mobula._settings.folder import mobula_folder
+from mobula._settings.folder import is_local
 from mobula._settings.variables import refuse_misspelt
 from mobula._snapshot.reader import PYTHON
 
@@ -114,11 +114,7 @@ def _compiler_options(address: str | None) -> list[str]:
 
     Towards other machines, TLS and the hashes of files are ten times as slow without it.
     """
-    if named := os.environ.get("MOBULA_ADDRESS") if address in (None, "auto") else address:
-        is_local = named.startswith(("local", "embedded", "127.", "unix:"))
-    else:
-        is_local = not any(os.path.exists(mobula_folder() / name) for name in ("hosts.address", "slurm"))
-    return ["-XX:TieredStopAtLevel=1"] * is_local
+    return ["-XX:TieredStopAtLevel=1"] * is_local(address)
 
 
 def _start(address: str | None, shows_output: bool, given: options.Given) -> Connection:
@@ -229,7 +225,7 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
     if folder is not None and not os.path.isdir(folder):
         raise ValueError(f"working_dir is {folder!r}, but must be a folder of this machine")
     settings: dict[str, Any] = {
-        "setup": {"id": opened.program, "arguments": "".join(f"{word}\0" for word in sys.argv[1:])},
+        "setup": {"id": opened.program},
         "namespace": opened.namespace,
         "interpreter": sys.executable,
         "python": PYTHON,

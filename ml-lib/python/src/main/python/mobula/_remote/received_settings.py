@@ -3,22 +3,23 @@
 import copy
 import math
 import os
+import pickle
 import sys
 import threading
 import warnings
-from collections.abc import Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from mobula._protocol import packing
+from mobula._protocol import connection, packing
 from mobula._protocol.messages import Held
 from mobula._remote import variable_guard
 from mobula._remote.stored_changes import OF_PROGRAM, OF_WORKFLOW, UNNAMED, StoredChange
-from mobula._settings import imports, parts
+from mobula._settings import imports, parts, stand_ins
 from mobula._settings.changes import Place
 from mobula._settings.outline import MISSING, is_refillable
 from mobula._snapshot import code_hash, reader
 from mobula._snapshot.reader import CACHED_FUNCTION
-from mobula._values import pickles
+from mobula._values import moved_paths, pickles
 
 FILE = ".mobula-settings.pickle"
 """The `Settings` of an upload. `PackedProject` does not count it as code in Java, because it differs at each start."""
@@ -57,11 +58,17 @@ class Settings(NamedTuple):
     """The folders that the program has added to `sys.path` since `init`. An empty text stands for the others."""
     variables: dict[str, str | None]
     """Those that the program has set or removed since `init`."""
-    checksums: dict[str, str]
-    """Of all variables, as `variable_guard` makes them."""
+    offered: Collection[str]
+    """The names of the variables that may travel."""
     remedy: str | None
     rule: variable_guard.Rule = "program"
     """With any other rule, they are those of an upload, and have only the changes that its code can reach."""
+    withheld: Mapping[str, str] = {}
+    """The other variables, as `variable_guard.expect` takes them."""
+    arguments: list[str] | int | None = None
+    """The command line, or only its length if it stays behind. None leaves that of the worker."""
+    encrypted: bytes = b""
+    """For lasting work, the pickles of the changes, the variables and the arguments. Those fields are then empty."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         return use, (tuple(self),)
@@ -71,7 +78,22 @@ class Settings(NamedTuple):
             if change.held:
                 text = f"This actor has {change.place} as its module defines it, because it is large or holds a ref"
                 warnings.warn(text, stacklevel=1)
-        return self._replace(changes=[one for one in self.changes if not one.held], checksums={})
+        return self._replace(changes=[one for one in self.changes if not one.held])
+
+    def encrypt(self, cipher: Callable[[bytes], bytes]) -> "Settings":
+        """Settings without any value need no key."""
+        values = [one.pickle for one in self.changes]
+        if not (any(values) or self.variables or (self.arguments and isinstance(self.arguments, list))):
+            return self
+        plain = moved_paths.leaving(pickle.dumps((values, self.variables, self.arguments), 5))
+        changes = [one._replace(pickle=None) for one in self.changes]
+        return self._replace(changes=changes, variables={}, arguments=None, encrypted=cipher(plain))
+
+    def decrypt(self, plain: bytes) -> "Settings":
+        """Takes the decrypted bytes of `encrypted`."""
+        values, variables, arguments = pickle.loads(moved_paths.arriving(memoryview(plain)))
+        changes = [one._replace(pickle=value) for one, value in zip(self.changes, values, strict=True)]
+        return self._replace(changes=changes, variables=variables, arguments=arguments, encrypted=b"")
 
 
 class _Patch:
@@ -151,7 +173,7 @@ def _is_withheld(change: SentChange | StoredChange) -> bool:
     return isinstance(change, StoredChange) and change.problem == UNNAMED
 
 
-NONE = present = Settings([], {}, {}, [], {}, {}, None)
+NONE = present = Settings([], {}, {}, [], {}, (), None)
 _globals = _Globals()
 reader.after_loading.append(_globals.patch)
 _lock = threading.RLock()
@@ -167,9 +189,15 @@ def use(fields: tuple[Any, ...]) -> Settings:
     global present
     if fields is present or fields == present:
         return present
-    before, present = present, fields if isinstance(fields, Settings) else Settings(*fields)
+    wanted = fields if isinstance(fields, Settings) else Settings(*fields)
+    if wanted.encrypted:
+        assert connection.active is not None
+        wanted = wanted.decrypt(bytes(connection.active.ask("decrypt", wanted.encrypted)))
+    before, present = present, wanted
     try:
         _extend_path()
+        if present.arguments != before.arguments:
+            _set_arguments()
         _set_variables()
         for gone in _patches.keys() - {one.id for one in present.changes}:
             del _patches[gone]
@@ -200,6 +228,14 @@ def _extend_path() -> None:
             place += 1
 
 
+def _set_arguments() -> None:
+    words: list[Any] = sys.argv
+    if isinstance(present.arguments, int):
+        words[1:] = stand_ins.for_arguments(present.arguments, str(present.remedy))
+    elif present.arguments is not None:
+        words[1:] = present.arguments
+
+
 def _empty_caches(before: Settings) -> None:
     """A module with new settings forgets what tasks have made from the old ones. The program's own reset is unseen."""
     old, new = ({(one.id, one.place) for one in each.changes if not _is_withheld(one)} for each in (before, present))
@@ -225,7 +261,7 @@ def join_aliases(of_script: dict[str, Any]) -> None:
 
 
 def _set_variables() -> None:
-    variable_guard.expect({}, None)
+    variable_guard.expect((), {}, None)
     wanted = {name: value for name, value in present.variables.items() if name not in variable_guard.named}
     for name in wanted:
         _own_variables.setdefault(name, os.environ.get(name))
@@ -234,4 +270,4 @@ def _set_variables() -> None:
             os.environ.pop(name, None)
         else:
             os.environ[name] = value
-    variable_guard.expect(present.checksums, present.remedy, present.rule)
+    variable_guard.expect(present.offered, present.withheld, present.remedy, present.rule)

@@ -14,15 +14,18 @@ from mobula._protocol.connection import Connection
 from mobula._protocol.packing import Packed
 from mobula._remote import received_settings
 from mobula._remote.received_settings import SentChange, Settings
-from mobula._remote.variable_guard import checksum_of, lacking
-from mobula._settings import changes
-from mobula._settings.outline import MISSING
+from mobula._remote.stored_changes import StoredChange
+from mobula._remote.variable_guard import lacking
+from mobula._settings import changes, defaults, named_globals
+from mobula._settings.outline import MISSING, SCALARS
 from mobula._settings.starter import travels
+from mobula._snapshot import sent_code
 from mobula._snapshot.by_value import Pickler
 from mobula._snapshot.module_path import is_installed
 
 _MAX_INLINE_BYTES = 64 << 10
 _MAX_STORED_BYTES = 16 << 20
+_PLAIN = (None, True, False, MISSING, changes.AS_IMPORTED)
 
 
 def of(connection: Connection, *, is_stored: bool = False) -> Settings:
@@ -32,21 +35,34 @@ def of(connection: Connection, *, is_stored: bool = False) -> Settings:
         is_stored: they are for a detached actor or for keys, whose code cannot hold refs.
     """
     program: ProgramSettings | None = connection.settings
-    if program is None:
-        return received_settings.present.for_storage() if is_stored else received_settings.present
-    return program.stored() if is_stored else program.now()
+    if is_stored:
+        return encrypted(to_store(connection).for_storage(), connection)
+    return received_settings.present if program is None else program.now()
+
+
+def to_store(connection: Connection) -> Settings:
+    """Has also large values within it, so that they can be encrypted."""
+    program: ProgramSettings | None = connection.settings
+    return received_settings.present if program is None else program.stored()
+
+
+def encrypted(settings: Settings, connection: Connection) -> Settings:
+    return settings.encrypt(lambda plain: bytes(connection.ask("encrypt", plain)))
 
 
 class ProgramSettings:
     """Any thread may use it."""
 
     def __init__(self, connection: Connection, folder: Path, remedy: str | None) -> None:
-        """The remedy says how to send the variables. It is None if every node may have them."""
+        """The remedy says how to give consent. It is None if every node may have all settings."""
         self.folder = folder
-        self._connection, self._remedy = connection, remedy
+        self._connection, self.remedy = connection, remedy
+        sent_code.is_noting = remedy is not None
+        self._arguments = sys.argv[1:]
         self._variables, self._path = variables(), list(sys.path)
         self._lock = threading.RLock()
         self._sent: dict[changes.Change, SentChange | None] = {}
+        self._named: tuple[object, set[changes.Place]] = None, set()
         self._last: tuple[object, Settings] | None = None
 
     def now(self) -> Settings:
@@ -54,21 +70,35 @@ class ProgramSettings:
             found = changes.log.all()
             state = (
                 found,
-                found and len(changes.log.epochs),
+                found and (len(changes.log.epochs), len(sent_code.codes), len(sent_code.names)),
                 vars(os.environ)["_data"].copy(),
                 sys.path.copy(),
                 _aliases(),
             )
             if self._last is None or self._last[0] != state:
-                self._sent = {one: self._sent[one] if one in self._sent else self._pack(one) for one in found}
-                self._last = state, self._with(list(filter(None, self._sent.values())))
+                allowed = self.allowed(found)
+                self._sent = {one: self._sent[one] if one in self._sent else self._pack(one) for one in allowed}
+                settings = self._with(found, self._sent)
+                self._last = state, self._last[1] if self._last and self._last[1] == settings else settings
             return self._last[1]
 
     def stored(self) -> Settings:
-        sent = [self._pack(one, _MAX_STORED_BYTES) for one in changes.log.all()]
-        return self._with(list(filter(None, sent))).for_storage()
+        found = changes.log.all()
+        return self._with(found, {one: self._pack(one, _MAX_STORED_BYTES) for one in self.allowed(found)})
 
-    def _with(self, sent: list[SentChange]) -> Settings:
+    def allowed(self, found: list[changes.Change]) -> list[changes.Change]:
+        """Without consent, only the globals that the sent code names may travel, and the values that hide nothing."""
+        if self.remedy is None or not found:
+            return found
+        with self._lock:
+            places = [one.place if type(one.value) in SCALARS else one for one in found]
+            state = places, len(changes.log.epochs), len(sent_code.codes), len(sent_code.names)
+            if self._named[0] != state:
+                self._named = state, named_globals.among(found, changes.log.epochs)
+            return [one for one in found if one.place in self._named[1] or any(one.value is plain for plain in _PLAIN)]
+
+    def _with(self, found: list[changes.Change], packed: dict[changes.Change, SentChange | None]) -> Settings:
+        sent = list(filter(None, (packed[one] if one in packed else self._withhold(one) for one in found)))
         now = variables()
         later = {name: now.get(name) for name, _ in now.items() ^ self._variables.items()}
         lacked, remedy = lacking()  # in a submitted script
@@ -77,10 +107,16 @@ class ProgramSettings:
             dict(changes.log.epochs) if sent else {},
             _aliases(),
             self._added_path(),
-            {} if self._remedy else later,
-            {name: checksum_of(name, value) for name, value in now.items()} | lacked,
-            self._remedy or remedy,
+            {} if self.remedy else later,
+            [] if self.remedy else sorted(now.keys() - lacked.keys()),
+            self.remedy or remedy,
+            withheld=defaults.origins(now if self.remedy else ()) | lacked,
+            arguments=len(self._arguments) if self.remedy else self._arguments,
         )
+
+    def _withhold(self, change: changes.Change) -> StoredChange:
+        problem = f"its value has stayed behind, because the code does not name it directly. {self.remedy}"
+        return StoredChange(change.place, change.epoch, False, "", None, [], problem)
 
     def _added_path(self) -> list[str]:
         added = [entry for entry in sys.path if entry not in self._path]

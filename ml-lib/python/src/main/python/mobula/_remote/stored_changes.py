@@ -8,13 +8,14 @@ import sys
 from collections.abc import Iterable
 from pathlib import Path, PurePath
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from mobula._names import MAIN, has_name, target_of
 from mobula._raised import summary
 from mobula._settings import parts
 from mobula._settings.changes import Place
 from mobula._settings.outline import MISSING
+from mobula._settings.stand_ins import stand_in
 from mobula._snapshot.code_hash import own_code_hash
 from mobula._snapshot.digest import digest_with
 from mobula._values import moved_paths, pickles
@@ -29,12 +30,6 @@ UNNAMED = "its value was not sent, because the code does not name it directly"
 
 folder = Path()
 """A worker's copy of the project."""
-
-_OPERATIONS = (
-    "getattr setattr call bool str format fspath int float index len iter next contains getitem setitem delitem hash"
-    " enter aenter await aiter reduce_ex eq ne lt le gt ge neg add sub mul truediv floordiv mod pow matmul and or"
-    " radd rsub rmul rtruediv rfloordiv rmod rpow rmatmul rand ror exit aexit"
-)
 
 
 class StoredChange(NamedTuple):
@@ -76,7 +71,7 @@ class StoredChange(NamedTuple):
         own = parts.find(sys.modules[self.place.module], self.place.path).value
         if self.digest and self.digest == _Packer(folder, []).digest(own):
             return own
-        return _stand_in(
+        return stand_in(
             f"The code uses {parts.name_of(*self.place)}, which was changed after its import, but {problem}."
             " Make the value at the import or inside the function, or pass it as an argument"
         )
@@ -158,11 +153,3 @@ class _Unpickler(pickle.Unpickler):
             text = os.path.abspath(folder) + name
             return text if kind == "text" else Path(text)
         return Place(name, tuple(rest)).read() if rest else importlib.import_module(name)
-
-
-def _stand_in(message: str) -> object:
-    def fail(*_: object, **__: object) -> NoReturn:
-        raise RuntimeError(message)  # no AttributeError, which `getattr` with a default would swallow
-
-    methods = {f"__{name}__": fail for name in _OPERATIONS.split()}
-    return type("ValueThatHasNotArrived", (), {"__slots__": (), "__module__": __name__, **methods})()

@@ -1,4 +1,4 @@
-"""Finds the user's Mobula folder."""
+"""Finds the user's Mobula folder, and tells where its cluster runs."""
 
 import os
 import re
@@ -13,6 +13,13 @@ def mobula_folder() -> Path:
     earlier, home = Path(_home_of_account(), ".mobula"), os.environ.get("HOME", "")
     is_usable = os.path.isabs(home) and (os.path.exists(Path(home, ".mobula")) or os.access(home, os.W_OK))
     return Path(home, ".mobula") if is_usable and not os.path.exists(earlier) else earlier
+
+
+def is_local(address: str | None) -> bool:
+    """Whether a program with this address works on its own machine. It asks no cluster."""
+    if named := os.environ.get("MOBULA_ADDRESS") if address in (None, "auto") else address:
+        return named.startswith(("local", "embedded", "127.", "unix:"))
+    return not any(os.path.exists(mobula_folder() / name) for name in ("hosts.address", "slurm"))
 
 
 def _home_of_account() -> str:

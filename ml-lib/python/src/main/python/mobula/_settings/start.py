@@ -11,8 +11,9 @@ import os
 import sys
 import types
 from collections.abc import Collection, Iterator, Sequence
-from typing import Any
+from typing import Any, cast
 
+from mobula._settings import stand_ins
 from mobula._settings.checksums import checksum_of_text, part_of
 from mobula._settings.parts import name_of
 
@@ -39,6 +40,8 @@ def restore(folder: str) -> None:
         with open(path, "rb") as file:
             start = json.load(file)
         sys.argv[1:], _in_program[:] = start["arguments"], start["globals"]
+        if "withheld" in start:
+            sys.argv[1:] = cast(list[str], stand_ins.for_arguments(*start["withheld"]))
 
 
 def checksums_of(module: types.ModuleType, path: Sequence[str]) -> list[str]:
@@ -140,9 +143,10 @@ def _in_new_process(target: str, reads: Sequence[Read]) -> list[str]:
         "answer = os.dup(1); os.dup2(2, 1); from mobula._settings.start import _data_after_import;"
         "os.write(answer, json.dumps(_data_after_import(target, reads)).encode()); os._exit(0)"
     )
+    arguments = [word for word in sys.argv if isinstance(word, str)]
     done = subprocess.run(
         [sys.executable, "-c", code],
-        input=json.dumps([sys.path, sys.argv, target, reads], default=str).encode(),
+        input=json.dumps([sys.path, arguments, target, reads], default=str).encode(),
         env=os.environ | {"PYTHONHASHSEED": "0"},
         capture_output=True,
         check=False,

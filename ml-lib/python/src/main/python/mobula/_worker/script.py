@@ -16,17 +16,30 @@ from mobula._snapshot import WORK, reader
 from mobula._values import moved_paths
 from mobula._worker import folders, libraries, targets
 
+_settings = received_settings.NONE
 
-def receive(program: str, namespace: str, named_variables: list[str], sent: dict[str, Any]) -> None:
-    """Loads none of the user's code yet, so that its errors belong to the call that needs it."""
+
+def receive(program: str, namespace: str, named_variables: list[str], sent: dict[str, Any]) -> bytes:
+    """Loads none of the user's code yet, so that its errors belong to the call that needs it.
+
+    Returns the encrypted settings, if there are any. Java then passes their plain bytes to `use_decrypted`.
+    """
+    global _settings
     assert isinstance(connection.active, WorkerConnection)
     connection.active.script = program, namespace
     variable_guard.named.update(named_variables)
-    received_settings.use(sent["settings"])
     logs.set_level(sent["log_level"])
-    sys.argv[1:] = map(moved_paths.here, sys.argv[1:])
+    sys.argv[1:] = (moved_paths.here(word) if isinstance(word, str) else word for word in sys.argv[1:])
+    _settings = received_settings.Settings(*sent["settings"])
+    if not _settings.encrypted:
+        received_settings.use(_settings)
     reader.offer(Path(str(folders.current)), functools.partial(_load, sent))
     targets.prepared[sent["target"]] = _with_arguments
+    return _settings.encrypted
+
+
+def use_decrypted(plain: bytes) -> None:
+    received_settings.use(_settings.decrypt(bytes(plain)))
 
 
 def _load(sent: dict[str, Any]) -> Any:

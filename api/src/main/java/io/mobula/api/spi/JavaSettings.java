@@ -1,8 +1,11 @@
 package io.mobula.api.spi;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.regex.Pattern;
 
@@ -11,6 +14,9 @@ public final class JavaSettings {
     public static final String TIME_ZONE = "user.timezone";
     public static final String LOCALE = "user.locale";
     public static final String FORMAT_LOCALE = "user.locale.format";
+
+    /** The keys of {@link #defaults}. */
+    public static final Set<String> DEFAULTS = Set.of(TIME_ZONE, LOCALE, FORMAT_LOCALE);
 
     /** Python has this rule in {@code mobula._settings.starter}. */
     private static final Pattern VARIABLE_OF_MACHINE = Pattern.compile(
@@ -23,7 +29,28 @@ public final class JavaSettings {
             Pattern.compile("(javax?|jdk|(com\\.)?sun|apple|os|user|file|line|path|native|std(in|out|err)|https?|ftp"
                     + "|(io\\.)?mobula|io\\.netty|pekko|picocli|logback|(org\\.)?slf4j)\\..*|socks.*");
 
+    /** These tell tools and libraries where a machine has its certificates, compilers, caches and data. */
+    private static final Pattern VARIABLE_OF_TOOL =
+            Pattern.compile(".*_CA_(BUNDLE|CERTS)|GIT_SSL_CAINFO|GRPC_DEFAULT_SSL_ROOTS_FILE_PATH|CC|CXX|FC|CPP|AR|LD"
+                    + "|(CUDA|CUDNN|ROCM)_(HOME|PATH|ROOT)|(HF|TORCH|KERAS|SPARK|HADOOP|R)_HOME"
+                    + "|(HF_.*|HUGGINGFACE_HUB|TRANSFORMERS)_CACHE|(PIP|NUMBA|TRITON|TORCHINDUCTOR)_CACHE_DIR|MPLCONFIGDIR"
+                    + "|PROJ_(DATA|LIB)|GDAL_(DATA|DRIVER_PATH)|NLTK_DATA");
+
     private JavaSettings() {}
+
+    /**
+     * Whether a program's variable names the place of a tool that this machine lacks. Work in any language then keeps
+     * the node's value.
+     *
+     * @param project the program's folder, which travels
+     */
+    public static boolean namesAbsentTool(String name, String value, Path project) {
+        return value.startsWith("/")
+                && VARIABLE_OF_TOOL.matcher(name).matches()
+                && !(value + "/").startsWith(project + "/")
+                && !new File(value).exists()
+                && !new File(value.split("[ :]", 2)[0]).exists(); // a command with options, or a list
+    }
 
     public static Map<String, String> variables() {
         var variables = new HashMap<>(System.getenv());

@@ -2,6 +2,7 @@ package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.PrintableError;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.run.exec.FailureGuard;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Scope;
@@ -134,6 +135,11 @@ final class CodeScope implements CurrentRun, StepStarter {
 
     static boolean isPatched(String change) {
         return current().sequence().isPatched(change);
+    }
+
+    @Override
+    public Optional<RunStorage> storageOutsideTask() {
+        return Optional.of(scope.values().storage());
     }
 
     @Override

@@ -35,6 +35,7 @@ import io.mobula.core.process.ProcessCore;
 import io.mobula.durable.ProcessValues;
 import io.mobula.executor.BodyWatch;
 import io.mobula.folders.FileServer;
+import io.mobula.folders.SettingsCipher;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.link.BulkLinks;
 import io.mobula.link.BulkNodes;
@@ -100,7 +101,7 @@ public final class ClusterDriver implements AutoCloseable {
             String host,
             Listening.Mode output,
             Optional<FileServer.Settings> files) {
-        Settings forSavedCode(ProjectName other, Optional<String> decider) {
+        Settings forSavedCode(ProjectName other, Optional<String> decider, SettingsCipher cipher) {
             return new Settings(
                     connectTimeout,
                     jobShare,
@@ -111,7 +112,7 @@ public final class ClusterDriver implements AutoCloseable {
                     limits,
                     host,
                     output,
-                    decider.flatMap(OfferedFiles::ofDecider));
+                    decider.flatMap(name -> OfferedFiles.ofDecider(name, cipher)));
         }
     }
 
@@ -193,8 +194,12 @@ public final class ClusterDriver implements AutoCloseable {
                 stored,
                 journal,
                 new ClusterSecrets(target.access(), journal, addresses),
-                (saved, project, decider) -> new ClusterDriver(
-                                target, settings.forSavedCode(project, decider), saved, loader, nameOfSavedCode())
+                (saved, project, decider, cipher) -> new ClusterDriver(
+                                target,
+                                settings.forSavedCode(project, decider, cipher),
+                                saved,
+                                loader,
+                                nameOfSavedCode())
                         .session.mobula(),
                 Optional.of(attachment.driverGrace()));
         JobRuntime.of(session.mobula())

@@ -12,6 +12,7 @@ import io.mobula.folders.FileFailures;
 import io.mobula.folders.FileServer;
 import io.mobula.folders.FileStorage;
 import io.mobula.folders.OfferedFolder;
+import io.mobula.folders.SettingsCipher;
 import io.mobula.link.BulkLinks;
 import io.mobula.session.capacity.NodeQuestions;
 import io.mobula.wire.FileVersions;
@@ -63,8 +64,8 @@ public record OfferedFiles(
     }
 
     /** The offer of the program that has first started this decider, if this user has run it on this machine. */
-    static Optional<FileServer.Settings> ofDecider(String decider) {
-        return EarlierOffers.ofUser().flatMap(offers -> offers.find(decider, OfferedFiles::note));
+    static Optional<FileServer.Settings> ofDecider(String decider, SettingsCipher cipher) {
+        return EarlierOffers.ofUser().flatMap(offers -> offers.find(decider, cipher, OfferedFiles::note));
     }
 
     /** Prints a line for the user of this program. */

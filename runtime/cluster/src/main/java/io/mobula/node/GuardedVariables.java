@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An executor's environment variables, which notice a read of one that has stayed with the program (ADR 141). The user's own
- * code fails if it would get no value. A library may rightly do without one, and anybody may rightly use the node's, so those
- * reads get a note. Thread safety: any thread.
+ * code fails, also if the node has a value of its own. A library may rightly use the node's value or none, so its read gets a
+ * note. Thread safety: any thread.
  */
 final class GuardedVariables extends AbstractMap<String, String> {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
@@ -36,9 +36,8 @@ final class GuardedVariables extends AbstractMap<String, String> {
 
     @Override
     public @Nullable String get(Object name) {
-        String value = ofNode.get(name);
-        if (withheld.contains(name)) report(name.toString(), value == null);
-        return value;
+        if (withheld.contains(name)) report(name.toString());
+        return ofNode.get(name);
     }
 
     @Override
@@ -46,7 +45,7 @@ final class GuardedVariables extends AbstractMap<String, String> {
         return get(name) != null;
     }
 
-    private void report(String name, boolean isAbsent) {
+    private void report(String name) {
         List<Class<?>> callers = STACK.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
                 .filter(type -> LastingLoader.resolve(type.getClassLoader()) instanceof JobLoader)
                 .filter(type -> !type.getName().startsWith("io.mobula."))
@@ -57,7 +56,7 @@ final class GuardedVariables extends AbstractMap<String, String> {
         String text =
                 PrintableText.of("%s reads the environment variable %s, and this node lacks the program's value. %s"
                         .formatted(callers.getFirst().getName(), name, remedy));
-        if (isOwnCode && isAbsent) throw new JobException(ErrorCode.VARIABLE_NOT_SENT, text, null);
+        if (isOwnCode) throw new JobException(ErrorCode.VARIABLE_NOT_SENT, text, null);
         if (noted.add(name)) System.err.println("mobula: " + text);
     }
 

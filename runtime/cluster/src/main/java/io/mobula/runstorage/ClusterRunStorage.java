@@ -23,11 +23,13 @@ import io.mobula.durable.DurableValues;
 import io.mobula.durable.PatientValues;
 import io.mobula.folders.EarlierOffers;
 import io.mobula.folders.FileStorage;
+import io.mobula.folders.SettingsCipher;
 import io.mobula.journal.ClusterJournal;
 import io.mobula.journal.RecordView;
 import io.mobula.journal.ViewedJournal;
 import io.mobula.process.LocalProcess;
 import io.mobula.secret.ProjectSecrets;
+import io.mobula.secret.SealedValues;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.error.InterruptedWaits;
 import io.mobula.session.stored.StoredValues;
@@ -44,6 +46,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -69,12 +72,15 @@ public final class ClusterRunStorage extends JobRunStorage {
     /** Starts another job on the same cluster. */
     public interface JobStarter {
         /** Refuses to start jobs; used in nodes and executors. */
-        JobStarter NONE = (_, _, _) -> {
+        JobStarter NONE = (_, _, _, _) -> {
             throw new IllegalStateException("A task or an actor cannot start a job. Call connectWithCode in a program");
         };
 
-        /** @param decider the one that the job is to start, and whose files it therefore offers */
-        Mobula connect(ShippedCode code, ProjectName project, Optional<String> decider);
+        /**
+         * @param decider the one that the job is to start, and whose files it therefore offers
+         * @param cipher opens the settings of that decider
+         */
+        Mobula connect(ShippedCode code, ProjectName project, Optional<String> decider, SettingsCipher cipher);
     }
 
     /**
@@ -87,8 +93,14 @@ public final class ClusterRunStorage extends JobRunStorage {
             JobStarter jobs,
             Optional<Duration> driverGrace) {
         public FileStorage filesOf(ProjectName project) {
-            return new FileStorage(
-                    ProjectJournal.of(journal, project), new ProjectValues(store.durable(), journal, project));
+            var values = new ProjectValues(store.durable(), journal, project);
+            var sealed = new SealedValues(values, () -> secrets.of(project));
+            var cipher = new SettingsCipher(
+                    plain -> sealed.sealInline(plain, Set.of()),
+                    encrypted -> sealed.open(new SavedValue(encrypted, List.of()))
+                            .value()
+                            .bytes());
+            return new FileStorage(ProjectJournal.of(journal, project), values, cipher);
         }
     }
 
@@ -312,7 +324,11 @@ public final class ClusterRunStorage extends JobRunStorage {
         var fetched = new LazyMap<Manifest.Entry, Blob>();
         BlobSource source = sha256 -> Optional.ofNullable(byHash.get(sha256))
                 .map(jar -> fetched.get(jar, _ -> new Blob.InSegment(fetch(jar))));
-        return services.jobs.connect(ShippedCode.of(new Manifest(jars).asSaved(), source), project(), decider);
+        return services.jobs.connect(
+                ShippedCode.of(new Manifest(jars).asSaved(), source),
+                project(),
+                decider,
+                new SettingsCipher(this::encrypt, this::decrypt));
     }
 
     @Override

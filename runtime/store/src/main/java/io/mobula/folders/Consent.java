@@ -60,7 +60,7 @@ public record Consent(boolean sendsIgnoredFiles, boolean sendsVariables) {
             String examples = ignored.isEmpty() ? "" : " (" + String.join(", ", ignored) + ")";
             out.append("mobula: The files of " + PrintableText.of(root.toString()) + " go to other machines.\n")
                     .append("Also send those that Git ignores" + PrintableText.of(examples))
-                    .append(", and your environment variables? They may hold passwords. ");
+                    .append(", your environment variables and your command line? They may hold passwords. ");
             String answer = "";
             while (!answer.matches("y|yes|n|no")) {
                 out.append("[y/n] ").flush();

@@ -59,10 +59,11 @@ public record EarlierOffers(FileCache cache) {
         }
     }
 
-    public Optional<FileServer.Settings> find(String decider, Consumer<String> notes) {
+    public Optional<FileServer.Settings> find(String decider, SettingsCipher cipher, Consumer<String> notes) {
         try {
             Optional<KeptProgram> saved = read(decider);
-            return saved.isPresent() ? Optional.of(settingsOf(saved.get().getWelcome(), notes)) : Optional.empty();
+            if (saved.isEmpty()) return Optional.empty();
+            return Optional.of(settingsOf(cipher.decrypt(saved.get().getWelcome()), notes));
         } catch (IOException failure) {
             throw FileFailures.notSent(failure);
         }

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.spi.CollectedFiles;
+import io.mobula.api.spi.JavaSettings;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
@@ -20,6 +21,7 @@ import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,9 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     /** Whether the program had ended before this executor began. */
     private final boolean isLate;
+
+    /** The form in which a node has kept the program, if that had ended. */
+    private final Optional<Welcome> encrypted;
 
     private final Welcome welcome;
     private final Path original;
@@ -73,7 +78,8 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         versions.follow(link.program());
         isLate = link.hasEnded();
         KeptProgram program = isLate ? findKept() : greet();
-        welcome = program.getWelcome();
+        encrypted = Optional.of(program.getWelcome()).filter(_ -> isLate);
+        welcome = encrypted.map(storage.cipher()::decryptOrWithhold).orElse(program.getWelcome());
         isInPlace = program.getIsInPlace();
         original = Path.of(welcome.getFolder());
         user = owner + "\0" + welcome.getUser();
@@ -293,7 +299,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     public synchronized void keep() throws IOException {
         Path file = kept.fileOf(link.program());
         KeptProgram.Builder program = kept.find(link.program()).orElse(KeptProgram.getDefaultInstance()).toBuilder()
-                .setWelcome(welcome)
+                .setWelcome(encrypted.orElseGet(() -> storage.cipher().encrypt(welcome)))
                 .setIsInPlace(isInPlace)
                 .clearWithheld()
                 .addAllWithheld(withheld())
@@ -315,7 +321,10 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public Map<String, String> variables() {
-        return welcome.getVariablesMap();
+        if (welcome.getIsSameMachine()) return welcome.getVariablesMap();
+        var usable = new HashMap<>(welcome.getVariablesMap());
+        usable.entrySet().removeIf(one -> JavaSettings.namesAbsentTool(one.getKey(), one.getValue(), original));
+        return usable;
     }
 
     /** The names of a Java program's variables that have stayed behind. */

@@ -125,6 +125,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     private final FileVersions versions;
     private final Path root;
     private final boolean hasCopies;
+    private final SettingsCipher cipher;
     private final SavedChanges saved;
     private final LateDelivery late;
     private final String start = UUID.randomUUID().toString();
@@ -153,6 +154,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         this.versions = versions;
         root = settings.folder.root();
         hasCopies = settings.alwaysCopies || !executors.areAllOnThisMachine();
+        cipher = storage.cipher();
         saved = SavedChanges.ofFolder(storage, System.getProperty("user.name"), root);
         late = new LateDelivery(saved, this::apply, settings.cache, executors::endedJobs);
         versions.follow(self);
@@ -199,7 +201,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                     .save(
                             decider,
                             KeptProgram.newBuilder()
-                                    .setWelcome(Welcomes.of(settings))
+                                    .setWelcome(
+                                            cipher.encrypt(Welcomes.of(settings).build()))
                                     .setIsInPlace(!hasCopies)
                                     .build());
         } catch (IOException failure) {

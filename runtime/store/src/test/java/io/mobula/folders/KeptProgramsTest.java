@@ -209,13 +209,14 @@ class KeptProgramsTest {
         var offers = new EarlierOffers(new FileCache(base.resolve("laptop")));
         assertTrue(cluster.server.rememberFor("one"));
 
-        FileServer.Settings again = offers.find("one", _ -> {}).orElseThrow();
+        FileServer.Settings again =
+                offers.find("one", SmallCluster.CIPHER, _ -> {}).orElseThrow();
 
         assertEquals(project, again.folder().root());
         assertEquals(Map.of("PASSWORD", "hunter2"), again.offer().variables());
         assertFalse(again.folder().sendsVariables());
-        assertEquals(Optional.empty(), offers.find("other", _ -> {}));
+        assertEquals(Optional.empty(), offers.find("other", SmallCluster.CIPHER, _ -> {}));
         FileTrees.delete(project);
-        assertEquals(Optional.empty(), offers.find("one", _ -> {}));
+        assertEquals(Optional.empty(), offers.find("one", SmallCluster.CIPHER, _ -> {}));
     }
 }

@@ -15,6 +15,7 @@ import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,8 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
     volatile int laptop = -1;
 
     private final Path base;
+    static final SettingsCipher CIPHER = new SettingsCipher(Base64.getEncoder()::encode, Base64.getDecoder()::decode);
+
     private final Map<ProcessId, KeptServer> keepers = new ConcurrentSkipListMap<>();
     private final Map<ProcessId, FileClient> clients = new ConcurrentHashMap<>();
 
@@ -79,7 +82,7 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
                 notes::add);
         journal = FolderJournal.open(base.resolve("journal"));
         values = new FolderValues(Files.createDirectories(base.resolve("values")));
-        storage = new FileStorage(journal, values);
+        storage = new FileStorage(journal, values, CIPHER);
         server = new FileServer(settings, program, this, new FileVersions(), storage);
     }
 

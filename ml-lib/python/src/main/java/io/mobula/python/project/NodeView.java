@@ -1,5 +1,7 @@
 package io.mobula.python.project;
 
+import io.mobula.api.error.ValueException;
+import io.mobula.run.host.CurrentRun;
 import io.mobula.run.log.HashInput;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,6 +30,7 @@ public record NodeView(
         List<String> withheld,
         String remedy) {
     private static final String FILE = "view.json";
+    private static final String ENCRYPTED = "view.encrypted";
 
     public boolean isCopy() {
         return !top.equals(original);
@@ -41,19 +45,44 @@ public record NodeView(
         return new Launch(base.interpreter(), folder, base.preload(), all, base.program());
     }
 
-    /** Only this user can read the file, because variables may hold passwords. */
-    public void save(String program) throws IOException, InterruptedException {
+    /**
+     * Call it in a task.
+     *
+     * @param ofUser the names of the variables that may hold passwords. Their values are encrypted like a secret
+     */
+    public void save(String program, Set<String> ofUser) throws IOException, InterruptedException {
+        var open = new TreeMap<>(variables);
+        open.keySet().removeAll(ofUser);
         var _ = NodeCache.ofUser().get("code", key(program), FILE, folder -> {
             Files.createDirectories(
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            Files.write(folder.resolve(FILE), JsonMapper.shared().writeValueAsBytes(this));
+            Files.write(folder.resolve(FILE), with(open).toBytes());
+            if (!ofUser.isEmpty())
+                Files.write(
+                        folder.resolve(ENCRYPTED), CurrentRun.storageOfThread().encrypt(toBytes()));
         });
     }
 
+    private NodeView with(Map<String, String> others) {
+        return new NodeView(interpreter, original, top, others, withheld, remedy);
+    }
+
+    private byte[] toBytes() {
+        return JsonMapper.shared().writeValueAsBytes(this);
+    }
+
+    /** Without the key, as after a change of the token, it lacks the user's variables. A worker notices a read of one. */
     public static Optional<NodeView> saved(String program) throws IOException {
-        return NodeCache.ofUser()
-                .find("code", key(program), FILE)
-                .map(file -> JsonMapper.shared().readValue(file, NodeView.class));
+        Optional<Path> file = NodeCache.ofUser().find("code", key(program), FILE);
+        if (file.isEmpty()) return Optional.empty();
+        byte[] json = Files.readAllBytes(file.get());
+        Path encrypted = file.get().resolveSibling(ENCRYPTED);
+        try {
+            if (Files.exists(encrypted)) json = CurrentRun.storageOfThread().decrypt(Files.readAllBytes(encrypted));
+        } catch (ValueException unreadable) {
+            System.err.println("mobula: This work lacks its program's variables. " + unreadable.detail());
+        }
+        return Optional.of(JsonMapper.shared().readValue(json, NodeView.class));
     }
 
     private static String key(String program) {

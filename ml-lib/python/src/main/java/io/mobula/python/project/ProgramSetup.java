@@ -74,10 +74,6 @@ public record ProgramSetup(Map<String, String> texts) {
         return list("own").stream().map(Path::of).toList();
     }
 
-    public List<String> arguments() {
-        return list("arguments");
-    }
-
     /** The time zone and the options of the interpreter, which need no consent. */
     Map<String, String> variables() {
         return entries("variable ", text -> text);

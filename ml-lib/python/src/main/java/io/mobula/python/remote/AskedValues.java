@@ -21,6 +21,10 @@ final class AskedValues {
         return rest.next().as(String.class);
     }
 
+    byte[] bytes() {
+        return rest.next().as(byte[].class);
+    }
+
     long number() {
         return rest.next().as(Long.class);
     }

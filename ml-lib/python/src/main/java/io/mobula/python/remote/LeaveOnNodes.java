@@ -3,7 +3,9 @@ package io.mobula.python.remote;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.spi.EachNode;
+import io.mobula.api.spi.Providers;
 import java.io.IOException;
+import java.util.Set;
 
 /** Gives each node the files, packages and variables of a program, because its lasting work may move there after its end. */
 record LeaveOnNodes(Program program) implements Task<Boolean> {
@@ -15,7 +17,11 @@ record LeaveOnNodes(Program program) implements Task<Boolean> {
 
     @Override
     public Boolean call() throws IOException, InterruptedException {
-        program.view().orElseThrow().save(program.id());
+        Set<String> ofUser = Providers.get()
+                .programFiles()
+                .map(files -> files.variables().keySet())
+                .orElse(Set.of());
+        program.view().orElseThrow().save(program.id(), ofUser);
         return new EachNode.KeepProgram().call();
     }
 }

@@ -53,6 +53,8 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "actor_names" -> Providers.get().actorNames(session);
             case "has_protocol" -> RunStorage.of(session).hasProtocol((int) in.number());
             case "await_sends" -> Providers.get().keys().awaitSends(session).orElse(null);
+            case "encrypt" -> RunStorage.of(session).encrypt(in.bytes());
+            case "decrypt" -> RunStorage.of(session).decrypt(in.bytes());
             case "nodes" -> nodes();
             case "context" -> context();
             case "script" -> new Held(ScriptSource.of(session, peer.program(), in.fields(), in.held()));

@@ -13,6 +13,7 @@ import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.exec.CapturedFiles;
+import io.mobula.run.host.CurrentRun;
 import io.mobula.run.log.HashInput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -93,13 +94,16 @@ public record ScriptSource(
 
     @Override
     public void setUp(PythonWorker worker) throws InterruptedException {
-        worker.call(
-                Void.class,
+        byte[] encrypted = worker.call(
+                byte[].class,
                 "mobula._worker.script:receive",
                 program.id(),
                 program.namespace(),
                 List.copyOf(program.variables().keySet()),
                 values.get());
+        if (encrypted.length == 0) return;
+        byte[] plain = CurrentRun.storageOfThread().decrypt(encrypted);
+        worker.call(Void.class, "mobula._worker.script:use_decrypted", (Object) plain);
     }
 
     @Override

@@ -45,6 +45,7 @@ class RemoteProcessIT {
                 "scripts",
                 "files",
                 "data",
+                "private",
                 "pages"
             })
     void theTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {

@@ -1,5 +1,7 @@
 package io.mobula.run.host;
 
+import io.mobula.api.Mobula;
+import io.mobula.api.spi.RunStorage;
 import java.util.Optional;
 
 /** The run to which the code on this thread belongs: the workflow's own code, a step, or a trial or rank of a step. */
@@ -8,6 +10,15 @@ public interface CurrentRun {
 
     static Optional<CurrentRun> find() {
         return VALUE.isBound() ? Optional.of(VALUE.get()) : Optional.empty();
+    }
+
+    /** The storage for the code on this thread, which is a task or the own code of a workflow. */
+    static RunStorage storageOfThread() {
+        return find().flatMap(CurrentRun::storageOutsideTask).orElseGet(() -> RunStorage.of(Mobula.current()));
+    }
+
+    default Optional<RunStorage> storageOutsideTask() {
+        return Optional.empty();
     }
 
     /** Identifies the run. Unlike its id, the key differs between projects and between clusters. */

@@ -1,0 +1,229 @@
+"""Marked secrets in files, variables, arguments and globals reach no disk and no HTTP answer of a cluster."""
+
+import contextlib
+import io
+import json
+import os
+import re
+import subprocess
+import sys
+import time
+import zipfile
+import zlib
+from pathlib import Path
+
+import pytest
+from remote_tools import CLUSTER
+
+import mobula
+
+pytestmark = pytest.mark.skipif(not CLUSTER, reason="only a cluster has other machines")
+
+SETTINGS = """
+RATE = 1
+TOKEN = None
+
+class Database:
+    PASSWORD = None
+
+def rate():
+    return RATE
+
+def log_in():
+    return TOKEN
+"""
+
+PROBES = """
+import os, sys, settings
+
+def seen():
+    return [settings.rate(), *(length(read) for read in (
+        lambda: os.environ["PLANTED"],
+        lambda: os.environ["PLANTED_LATER"],
+        lambda: sys.argv[2],
+        lambda: getattr(settings, "token".upper()),
+        lambda: vars(settings.Database)["password".upper()],
+    ))]
+
+def length(read):
+    try:
+        return len(read())
+    except Exception as error:
+        return "refused" if "send = " in str(error) else repr(error)
+"""
+
+WITH_INIT = """
+import json, os, sys, mobula, probes, settings
+
+def main(name=os.environ["MOBULA_TEST_NAME"]):
+    address = mobula.init(namespace=name)["address"]
+    settings.RATE, settings.TOKEN = 2, open("notes.txt").read()
+    settings.Database.PASSWORD = os.environ["PLANTED_LATER"] = settings.log_in()
+
+    class Looker(mobula.Restorable):
+        def __init__(self, *_): pass
+        def look(self): return probes.seen()
+        def snapshot(self): return 0
+        def restore(self, state): pass
+
+    def report(_):
+        return {"equal": float(probes.seen() == first)}
+
+    first = mobula.get(mobula.remote(lambda look: look()).remote(probes.seen))
+    actor = mobula.remote(Looker).options(name=name, lifetime="detached").remote()
+    keys = mobula.by_key(name).define(Looker)
+    service = mobula.deploy(name, Looker, listen={"port": 0})
+    others = [*mobula.get([actor.look.remote(), keys.of("a").look.remote()]), service.handle().look()]
+    others.append(mobula.start(flow).result())
+    search = mobula.sweep(name, report, space={"n": {"choice": [1]}}, search="grid", maximize="equal", quiet=True)
+    trained = mobula.train(name, lambda worker: worker.report(**report(0)), workers=1)
+    differing = [one for one in others if list(one) != first]
+    print(json.dumps([address, first, differing, search.best.value, trained.metrics["equal"]]))
+
+@mobula.workflow
+def flow(w):
+    return w.task("look", probes.seen)
+
+main()
+"""
+
+CLEAN_UP = """
+import os, mobula
+name = os.environ["MOBULA_TEST_NAME"]
+mobula.init(namespace=name)
+mobula.kill(mobula.get_actor(name))
+mobula.by_key(name).remove()
+mobula.get_service(name).remove()
+"""
+
+WITH_CONNECT = """
+import os, sys, mobula, settings
+
+def fit(config):
+    try:
+        return {"rate": settings.RATE * len(sys.argv[2])}
+    except RuntimeError as error:
+        return {"rate": settings.RATE * ("send = " in str(error))}
+
+if __name__ == "__main__":
+    settings.RATE, settings.TOKEN = 2, open("notes.txt").read()
+    name = os.environ["MOBULA_TEST_NAME"] + "-upload"
+    run = mobula.connect().sweep(name, fit, space={"n": {"choice": [1]}}, trials=1, maximize="rate")
+    print(int(run.result()["metrics"]["rate"]))
+"""
+
+JAVA = """
+import io.mobula.api.Mobula;
+
+static class Looker {
+    String look() {
+        try {
+            return System.getenv("PLANTED").length() + " " + System.getProperty("password").length();
+        } catch (RuntimeException withheld) {
+            return withheld.getMessage().contains("send = ") ? "refused" : withheld.toString();
+        }
+    }
+}
+
+void main() {
+    try (Mobula mobula = Mobula.connect()) {
+        var looker = mobula.actor().name(System.getenv("MOBULA_TEST_NAME")).detached().start(Looker::new);
+        IO.println(looker.call(Looker::look).get());
+        looker.kill();
+    }
+}
+"""
+
+MARK = re.compile(rb"planted-[0-9a-f]{8}-[a-z]+")
+ZLIB_HEAD = re.compile(rb"\x78[\x01\x5e\x9c\xda]")
+MAX_UNPACKED_BYTES = 8 << 20
+
+
+def marks_in(data):
+    """Also looks into zip files, and into the compressed archives that lie within other data."""
+    found = set(MARK.findall(data))
+    if data.startswith(b"PK\3\4"):
+        with contextlib.suppress(zipfile.BadZipFile), zipfile.ZipFile(io.BytesIO(data)) as archive:
+            if not any(name.endswith(".class") for name in archive.namelist()):  # Mobula's own jars are large
+                found = found.union(*(marks_in(archive.read(name)) for name in archive.namelist()))
+    elif len(data) <= MAX_UNPACKED_BYTES:
+        for head in ZLIB_HEAD.finditer(data):
+            with contextlib.suppress(zlib.error):
+                found.update(MARK.findall(zlib.decompressobj().decompress(memoryview(data)[head.start() :])))
+    return found
+
+
+def files_since(start, *folders):
+    for file in (Path(top, name) for folder in folders for top, _, names in os.walk(folder) for name in names):
+        with contextlib.suppress(OSError):  # the cluster goes on
+            if file.lstat().st_ctime >= start and file.is_file() and not file.is_symlink():
+                yield str(file), file.read_bytes()
+
+
+def answers(api, deployment):
+    """The answers to each GET without further parameters, for the newest items of each list."""
+    paths = [path.removeprefix("/api/v1") for path, one in api.get("/openapi.json")["paths"].items() if "get" in one]
+    lists = {"runs": "/runs", "sweeps": "/sweeps", "training": "/training", "jobs": "/jobs", "nodes": "/nodes"}
+    for path in paths:
+        kind, *rest = path.split("/")[1:]
+        if "{" not in path:
+            wanted = [path] * (kind not in ("run-events", "run-changes"))  # these wait for news
+        elif kind in lists and rest[-1] != "stack":
+            items = api.get(lists[kind])["items"][:8]
+            wanted = [re.sub(r"\{(\w+)}", lambda key, item=item: str(item.get(key[1])), path) for item in items]
+        else:
+            wanted = [re.sub(r"\{\w+}", deployment, path)]
+        for one in wanted:
+            with contextlib.suppress(mobula.MobulaError):
+                yield f"GET {one}", api.request("GET", one, {})[1]
+
+
+class Project:
+    """Has planted the marks, and runs programs as if the nodes were other machines."""
+
+    def __init__(self, folder, mark, consent):
+        self.folder, self.mark, self.name = folder, mark, f"{consent}-{os.urandom(4).hex()}"
+        ignored = {"notes.txt": f"{mark}-global", ".env": f"KEY={mark}-file", "keys/old.pem": f"{mark}-file"}
+        scripts = {"settings.py": SETTINGS, "probes.py": PROBES, "main.py": WITH_INIT, "upload.py": WITH_CONNECT}
+        others = {"clean.py": CLEAN_UP, "Main.java": JAVA, "open.txt": f"{mark}-open"}
+        rules = {".gitignore": "notes.txt\nkeys/", ".mobulaproject": f"send = {consent}"}
+        (folder / "keys").mkdir(parents=True)
+        for name, text in (ignored | scripts | others | rules).items():
+            (folder / name).write_text(text)
+        subprocess.run(["git", "init", "-q"], cwd=folder, check=True)
+
+    def run(self, *words, **more):
+        """Returns the last line of the output."""
+        variables = {"MOBULA_FILES": "copy", "MOBULA_TEST_NAME": self.name, "PLANTED": f"{self.mark}-variable"}
+        variables |= {"PYTHONPATH": str(Path(mobula.__file__).parents[1])} | more
+        command = [sys.executable, *words]
+        ended = subprocess.run(command, cwd=self.folder, env=os.environ | variables, capture_output=True, text=True)
+        assert ended.returncode == 0, ended.stderr
+        return "".join(ended.stdout.splitlines()[-1:])
+
+    def seen_by_work(self):
+        password = "--password", f"{self.mark}-argument"
+        address, *in_python = json.loads(self.run("main.py", *password))
+        java = "-m", "mobula", "run", f"-Dpassword={self.mark}-property", "Main.java", *password
+        return in_python, self.run(*java, MOBULA_ADDRESS=address)
+
+
+def test_no_node_stores_or_shows_a_private_value(monkeypatch, tmp_path):
+    monkeypatch.setenv("MOBULA_DIR", CLUSTER)
+    start, mark = time.time() - 1, f"planted-{os.urandom(4).hex()}"
+    refusing, agreeing = (Project(tmp_path / consent, mark, consent) for consent in ("none", "variables"))
+
+    assert refusing.seen_by_work() == ([[2, *["refused"] * 5], [], 1, 1], "refused")
+    assert refusing.run("upload.py", "--password", f"{mark}-argument") == "2"
+    assert agreeing.seen_by_work() == ([[2, 25, 23, 25, 23, 23], [], 1, 1], "25 25")
+    refusing.run("-m", "mobula", "backup", "create", tmp_path / "backup")
+
+    cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"), "mobula")
+    files = list(files_since(start, CLUSTER, cache, tmp_path / "backup"))
+    places = [*files, *answers(mobula.connect()._api, agreeing.name)]
+    for one in refusing, agreeing:
+        one.run("clean.py")
+    found = {(place, one.decode()) for place, data in places for one in marks_in(data) if mark.encode() in one}
+    assert {(place, one) for place, one in found if not one.endswith("-open")} == set()
+    for top in cache, tmp_path / "backup":  # the search finds a file that may travel
+        assert any(place.startswith(str(top)) for place, _ in found)
