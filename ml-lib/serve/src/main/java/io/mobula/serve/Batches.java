@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.replica.Failures;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,12 @@ final class Batches {
             Failures.rethrowIfLost(e);
             int half = inputs.size() / 2;
             if (half == 0 || repeat == Repeat.FORBIDDEN) {
-                Throwable masked = SecretMask.ofProcess().apply(e);
+                // A refusal may quote the input of one client, and would blame the others.
+                Throwable masked = SecretMask.ofProcess()
+                        .apply(
+                                half > 0 && e instanceof BadRequest
+                                        ? new IllegalStateException("The method refused an input of its batch", e)
+                                        : e);
                 for (int i = 0; i < inputs.size(); i++) results.add(new Failure(masked));
             } else {
                 runAgain(half, again, results);

@@ -370,7 +370,7 @@ final class Serving implements Serve {
     /** Another {@code Serve} may have removed it. */
     private boolean isDeployed(String name) {
         try {
-            return controller.call(c -> c.state(name)).get().isPresent();
+            return status().deployments().stream().anyMatch(one -> one.name().equals(name));
         } catch (MobulaException ended) {
             return !(ended instanceof ActorDiedException); // the controller ends with its last deployment
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.serve.Batches.Repeat;
+import io.mobula.serve.infer.BadRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -65,5 +66,18 @@ class BatchesTest {
         assertInstanceOf(
                 InterruptedException.class, assertThrows(Exception.class, () -> batches.run(List.of(1, 2, 3, 4))));
         assertEquals(1, calls.size());
+    }
+
+    @Test
+    void aRefusalThatCannotBeTracedToItsInputReachesNoClient() throws Exception {
+        var batches = new Batches(
+                _ -> {
+                    throw new BadRequest("No account ada");
+                },
+                Batches.Repeat.FORBIDDEN);
+        for (Object result : batches.run(List.of("ada", "bob")))
+            assertInstanceOf(
+                    IllegalStateException.class,
+                    assertInstanceOf(Batches.Failure.class, result).thrown());
     }
 }

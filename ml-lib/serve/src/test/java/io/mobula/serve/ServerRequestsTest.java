@@ -1,5 +1,6 @@
 package io.mobula.serve;
 
+import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -31,8 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The requests and answers between a client and the server of a replica. */
+@ExtendWith(ErrorLog.class)
 class ServerRequestsTest extends SharedServeFixture {
     private static final String TOKEN = "0123456789abcdef0123";
 
@@ -190,7 +193,7 @@ class ServerRequestsTest extends SharedServeFixture {
     void aBrokenAnswerOfALivingServerFailsOnlyItsRequest() throws Exception {
         long pid = TinyServer.pid(http.send(at("/").build(), BodyHandlers.ofString()));
         assertHas("502 {\"error\":\"The server gave no complete answer (error id ", ask("GET /drop", ""));
-        assertHas("its answer is not valid HTTP", ask("GET /garbage", ""));
+        assertOnlyLogged("its answer is not valid HTTP", ask("GET /garbage", ""));
         assertThrows(IOException.class, () -> ask("POST /cut", ""));
         assertEquals(pid, TinyServer.pid(http.send(at("/").build(), BodyHandlers.ofString())));
     }
