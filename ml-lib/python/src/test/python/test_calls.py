@@ -134,7 +134,10 @@ def test_a_missing_import_is_not_taken_for_a_missing_target(java):
 @pytest.mark.parametrize(
     ("target", "hint"),
     [
-        ("work:fial", "It has: Counter, Mute, careful, careless, empty, fail, leave, mute$"),
+        (
+            "work:fial",
+            "It has: Counter, Mute, careful, careless, done, done_later, empty, fail, leave, mute, preempted$",
+        ),
         ("work:Counter.sub", "has no 'sub'. It has: add, enter, loop, where$"),
         ("lib:fit", "It has: getpid$"),
         ("math:fit", r"It has: (\w+, ){30}…$"),
