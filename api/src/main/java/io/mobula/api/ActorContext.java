@@ -53,8 +53,8 @@ public interface ActorContext {
      * private final Map<String, Order> orders = ActorContext.current().savedMap("orders");
      * }
      *
-     * <p>A value belongs to the map until the end of the call that has put or read it, and while the actor has it
-     * directly in a field. Changes to it are saved. Keys are sorted by code points, and have at most 1,024 bytes in UTF-8. Values are not null.
+     * <p>Changes to a value are saved, also if the actor has kept the value or a part of it in its fields or
+     * collections. Keys are sorted by code points, and have at most 1,024 bytes in UTF-8. Values are not null.
      *
      * <p>Thread safety: any thread.
      *

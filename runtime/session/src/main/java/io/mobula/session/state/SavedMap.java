@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link io.mobula.api.ActorContext#savedMap}. The values that calls use stay in the heap until those calls have
- * ended and the values are saved, or as long as the actor has them in its fields. All others are read from the store.
+ * ended and the values are saved, or as long as the actor can reach them. All others are read from the store.
  */
 final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -201,7 +201,7 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
 
     /** Loads the used values again to check them, because the factory may have added items of the new type. */
     synchronized void takeTypeFrom(Object actor) {
-        field = ActorFields.holding(actor, this);
+        field = ObjectGraph.fieldHolding(actor, this);
         for (Used<V> each : used.values())
             if (each.saved != null) {
                 var _ = load(each.saved);
@@ -230,7 +230,7 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
     }
 
     /** See {@link SavedMaps#addChanges}. */
-    synchronized Runnable addChanges(Object actor, Changes changes) {
+    synchronized Runnable addChanges(Object actor, HeldValues held, Changes changes) {
         var encoded = new ArrayList<Runnable>();
         used.forEach((entry, each) -> {
             each.calls.removeIf(RunningTask::hasEnded);
@@ -238,10 +238,8 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
             byte[] bytes = value == null ? null : storage.encodeState(value);
             if (bytes == null && each.saved != null) changes.remove(entry);
             if (bytes != null && hasChanged(each, bytes)) changes.put(entry, bytes);
-            boolean isInField = value != null
-                    && !isConstant(value)
-                    && ActorFields.holding(actor, value).isPresent();
-            encoded.add(isInField ? () -> each.savedAs(bytes) : () -> applied(entry, each, value, bytes));
+            boolean isHeld = value != null && bytes != null && held.isHeld(actor, value, bytes.length);
+            encoded.add(isHeld ? () -> each.savedAs(bytes) : () -> applied(entry, each, value, bytes));
         });
         long newSize = size;
         byte[] sizeName = EntryNames.leaf(branch, SIZE, "");
@@ -370,6 +368,7 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
 
                 @Override
                 public boolean hasNext() {
+                    if (ObjectGraph.isWalking()) return false;
                     if (next.isEmpty() || !map.containsKey(next.get())) next = map.keyAfter(last);
                     return next.isPresent();
                 }

@@ -17,6 +17,7 @@ public final class SavedMaps {
     private final byte[] owner;
     private final MobulaSession session;
     private final Map<String, SavedMap<?>> maps = new HashMap<>(2);
+    private final HeldValues held = new HeldValues();
 
     /**
      * @param owner begins the names of all entries of these maps
@@ -49,10 +50,14 @@ public final class SavedMaps {
      * <p>Failure: {@code ValueException} if a value cannot be saved. The maps then still have their changes.
      */
     public synchronized Runnable addChanges(Object actor, Changes changes) {
-        var applied = maps.values().stream()
-                .map(map -> map.addChanges(actor, changes))
-                .toList();
-        return () -> applied.forEach(Runnable::run);
+        try {
+            var applied = maps.values().stream()
+                    .map(map -> map.addChanges(actor, held, changes))
+                    .toList();
+            return () -> applied.forEach(Runnable::run);
+        } finally {
+            held.endSave();
+        }
     }
 
     /** The values that belong to the maps now, by identity, each with the name of its map. */

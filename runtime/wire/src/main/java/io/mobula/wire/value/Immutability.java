@@ -6,8 +6,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Decides whether all values of a type are deeply immutable. */
-final class Immutability {
+public final class Immutability {
     private Immutability() {}
+
+    /** Whether the codec shares the objects of exactly this class, and does not copy them. */
+    public static boolean ofAllValues(Class<?> type) {
+        return Enum.class.isAssignableFrom(type) || Forms.isSimple(type) || byType(type);
+    }
 
     /** Whether the type is a primitive, an enum, an immutable final class of the JDK, or a record of such types. */
     static boolean byType(Class<?> type) {
