@@ -93,6 +93,14 @@ def test_a_send_that_raises_is_undone_and_repeated(accounts, tmp_path):
     assert get(accounts.of("raises").add.remote(0)) == 5
 
 
+def test_a_send_takes_a_large_value_but_no_ref(accounts):
+    key = accounts.of("sent to")
+    with pytest.raises(MobulaError, match="cannot hold a ref"):
+        key.add.send(put(1))
+    key.add.send(np.ones(200_000))
+    assert get(key.add.remote(0)).sum() == 200_000
+
+
 def test_a_timer_outlasts_a_key_that_raises_and_then_cannot_wake(tmp_path):
     class Flaky(Account):
         def restore(self, state):
@@ -117,7 +125,7 @@ def test_a_key_that_waits_for_itself_is_stopped(accounts):
         get(accounts.of("circle").do.remote(lambda self: get(accounts.of(self.key).add.remote(1))))
 
 
-def test_a_cancelled_call_is_undone_and_a_failed_one_is_not(accounts, tmp_path):
+def test_a_cancelled_call_and_a_failed_one_are_undone(accounts, tmp_path):
     key, file = accounts.of("undone"), tmp_path / "runs"
     with pytest.raises(KeyError):
         get(key.do.remote(lambda self: (self.add(1), fail(KeyError()))))
@@ -126,7 +134,7 @@ def test_a_cancelled_call_is_undone_and_a_failed_one_is_not(accounts, tmp_path):
     mobula.cancel(slow)
     with pytest.raises(exceptions.TaskCancelledError):
         get(slow)
-    assert get(key.add.remote(0)) == 1
+    assert get(key.add.remote(0)) == 0
     (tmp_path / "no").touch()
 
 

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
  * Calls the actor of one key from any process. A body may capture it.
  *
  * <p>Delivery: the calls of a key run one at a time, and those of one thread, task or actor in the order in which they
- * were made. A call is answered when the key's state is saved, also if the call has thrown. If a node dies, its calls are
+ * were made. A call is answered when the key's state is saved. If a node dies, its calls are
  * repeated, and each changes the state once. So do its calls to other keys; anything else that it does may happen
  * twice. A call that needs the value of a ref waits for it in its turn.
  *
- * <p>Failure: {@code TaskFailedException} if the method throws, or the key cannot wake or cannot be saved. In the last two
- * cases the saved state is unchanged. The methods throw {@code ActorDiedException} if the actors are not defined.
+ * <p>Failure: {@code TaskFailedException} if the method throws, or the key cannot wake or cannot be saved. The call's
+ * changes are then undone. The methods throw {@code ActorDiedException} if the actors are not defined.
  *
  * <p>Thread safety: all methods may be called from any thread. The first calls of a process wait for a look-up.
  */
@@ -34,6 +34,8 @@ public interface KeyHandle<A> {
      *
      * <p>The failed sends from one key to another are repeated in their order, but each may fail again. If the keys of
      * one shard have 1,024 open calls to one key, their further sends to that key are slowed down.
+     *
+     * <p>Failure: {@code ValueException} if the action has captured a ref, or an actor that is not detached.
      */
     void send(ActorAction<? super A> action);
 

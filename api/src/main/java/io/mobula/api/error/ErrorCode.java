@@ -90,7 +90,7 @@ public enum ErrorCode {
     DURABLE_STORE_FULL(ObjectStoreFullException.class),
     /** The ref was used after its release. Remedy: Keep it until its last use. {@code release()} is optional. */
     OBJECT_RELEASED(ObjectReleasedException.class),
-    /** Something other than Mobula serialized a ref. Remedy: Write the value or the ref's {@code id()}. */
+    /** Something other than Mobula serialized a ref, or a send to a key has captured one. Remedy: Write the value or the ref's {@code id()}. */
     REF_OUTSIDE_MESSAGE(ValueException.class),
     /**
      * A ref, handle, group or session was used in another session. Remedy: {@code get()} the value and {@code put} it

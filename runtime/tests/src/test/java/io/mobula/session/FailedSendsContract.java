@@ -205,7 +205,7 @@ interface FailedSendsContract extends ContractBase {
     }
 
     @Test
-    default void aRepeatedTimerRepeatsNeitherASendThatHasLeftNorACallWhoseExceptionItHasCaught() {
+    default void aRepeatedTimerDoesNotRepeatASendThatHasLeft() {
         KeyHandle<Numbers> payee = key("paid by a timer");
         ActorsByKey<Payer> payers = mobula().byKey(Payer.class, "payers").define(_ -> new Payer(payee));
         KeyHandle<Payer> payer = payers.of("ada");
@@ -215,7 +215,7 @@ interface FailedSendsContract extends ContractBase {
                 .get();
 
         until("the timer succeeds", () -> payer.call(Payer::snapshot).get() == 2);
-        assertEquals(List.of(1, 0), read(payee));
+        assertEquals(List.of(1), read(payee));
         until(
                 "the other amount is listed",
                 () -> failedSends("payers", payer).stream()

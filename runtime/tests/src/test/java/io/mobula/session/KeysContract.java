@@ -17,6 +17,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.Restorable;
+import io.mobula.api.Task;
 import io.mobula.api.TimerListener;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.CodeException;
@@ -147,12 +148,19 @@ interface KeysContract extends ContractBase {
     }
 
     @Test
-    default void aCallThatThrowsKeepsItsChangesButOneThatCannotBeSavedLosesThem() {
+    default void aCallThatThrowsOrCannotBeSavedIsUndone() {
         KeyHandle<Notes> key = notes().of("failing");
+        KeyHandle<Notes> other = notes().of("never told");
+        key.run(n -> n.add("before the exception"));
         failure(TaskFailedException.class, ErrorCode.TASK_FAILED, key.run(n -> {
-            n.add("before the exception");
+            n.add("undone");
+            n.pages.put("undone", List.of());
+            other.send(o -> o.add("undone"));
+            ActorContext.current().setTimer("undone", Duration.ZERO);
+            ActorContext.current().exit();
             throw new IOException("on purpose");
         }));
+        assertEquals(List.of(), key.call(_ -> words(other)).get());
         failure(TaskFailedException.class, ErrorCode.TASK_FAILED, key.run(n -> {
             n.add("unsaved");
             n.pages.put("unsaved", List.of());
@@ -160,6 +168,17 @@ interface KeysContract extends ContractBase {
         }));
         assertEquals(List.of("before the exception"), words(key));
         assertEquals(0, key.call(n -> n.pages.size()).get());
+    }
+
+    @Test
+    default void aSendThatCannotBeSavedIsRefused() {
+        KeyHandle<Notes> key = notes().of("gets no ref");
+        ObjectRef<String> word = mobula().put("word");
+        Task<String> sending = () -> assertThrows(MobulaException.class, () -> key.send(n -> n.add(word.get())))
+                .getMessage();
+        for (ObjectRef<String> refusal : List.of(mobula().submit(sending), key.<String>call(_ -> sending.call())))
+            assertTrue(refusal.get().contains("cannot hold a ref"), refusal.get());
+        assertEquals(List.of(), words(key));
     }
 
     @Test

@@ -63,8 +63,9 @@ interface NestedKeysContract extends ContractBase {
             var gate = new Gate(name);
             Crash.once(gate, "crash");
             all.of("fails once")
-                    .run(other -> {
-                        if (other.add(1) == 1) throw new IOException("a passing failure");
+                    .run(_ -> {
+                        gate.tell("attempt");
+                        if (gate.told().size() == 1) throw new IOException("a passing failure");
                     })
                     .get();
         }
@@ -99,6 +100,7 @@ interface NestedKeysContract extends ContractBase {
             for (int i = 0; i < 2; i++) results.add(other.call(n -> n.add(7)).get());
             try {
                 other.run(n -> {
+                            gate.tell("thrown");
                             throw new IOException("size " + n.add(8));
                         })
                         .get();
@@ -110,7 +112,8 @@ interface NestedKeysContract extends ContractBase {
         });
 
         assertEquals(List.of(List.of(), 1, 2, "size 3"), seen.get());
-        assertEquals(List.of(7, 7, 8), read(other));
+        assertEquals(1, gate.told().size());
+        assertEquals(List.of(7, 7), read(other));
     }
 
     @Test
@@ -129,7 +132,7 @@ interface NestedKeysContract extends ContractBase {
         String message = assertThrows(MobulaException.class, call::get).getMessage();
         assertTrue(message.contains("but with other values"), message);
         assertEquals(List.of(1), read(other));
-        assertEquals(List.of(2), read(numbers().of("undecided")));
+        assertEquals(List.of(), read(numbers().of("undecided")));
     }
 
     @Test

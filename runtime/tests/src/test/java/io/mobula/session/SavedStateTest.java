@@ -13,18 +13,23 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.Restorable;
 import io.mobula.api.error.MobulaException;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The state that one program saves for a key, as the next program finds it. */
 class SavedStateTest {
@@ -131,10 +136,66 @@ class SavedStateTest {
     }
 
     @Test
+    void aKeyKeepsItsObjectAfterAnExceptionThatHasChangedNothing() {
+        program(key -> {
+            key.run(shop -> shop.lists.put("a", new ArrayList<>()));
+            int before = key.call(System::identityHashCode).get();
+            assertRefused("out of bounds", key.run(shop -> shop.lists.get("a").remove(0)));
+            assertEquals(before, key.call(System::identityHashCode).get());
+        });
+    }
+
+    @Test
     void aChangeThatRestoreMakesIsSaved() {
         program(key -> key.run(shop -> shop.state.put("old", "tea")).get());
         program(_ -> new MigratingShop(), key -> assertState("{} {new=[tea]}", key));
         program(key -> assertState("{} {new=[tea]}", key));
+    }
+
+    /** Keeps values outside of its snapshot. */
+    static final class KeepingShop extends Shop {
+        final Map<String, List<Object>> wrapped = Collections.unmodifiableMap(lists);
+        final Map<String, Optional<List<Object>>> open = new HashMap<>();
+        final List<StringBuilder> parts = new ArrayList<>();
+        Runnable later = () -> {};
+        int[][] ballast = {};
+
+        void order() {
+            for (String name : List.of("whole", "part", "captured", "dropped")) lists.put(name, new ArrayList<>());
+            open.put("whole", Optional.of(lists.get("whole")));
+            parts.add(new StringBuilder());
+            lists.get("part").add(parts.getFirst());
+            List<Object> captured = lists.get("captured");
+            later = () -> captured.add(3);
+            dropped = new WeakReference<>(lists.get("dropped"));
+        }
+
+        void pay() {
+            open.remove("whole").orElseThrow().add(1);
+            parts.removeFirst().append(2);
+            later.run();
+        }
+    }
+
+    private static volatile WeakReference<Object> dropped = new WeakReference<>(null);
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5_000})
+    void aLaterCallChangesTheValuesThatTheActorHasKept(int otherObjects) {
+        program(_ -> new KeepingShop(), key -> {
+            key.run(shop -> {
+                ((KeepingShop) shop).ballast = new int[otherObjects][1];
+                shop.lists.put("first", new ArrayList<>());
+            });
+            key.run(shop -> ((KeepingShop) shop).order());
+            for (int i = 0; i < 10; i++) key.run(_ -> {});
+            key.run(shop -> ((KeepingShop) shop).pay());
+            assertTrue(
+                    key.call(shop -> !dropped.refersTo(shop.lists.get("dropped")))
+                            .get(),
+                    "others leave the heap");
+        });
+        program(key -> assertState("{} {captured=[3], dropped=[], first=[], part=[2], whole=[1]}", key));
     }
 
     @Test

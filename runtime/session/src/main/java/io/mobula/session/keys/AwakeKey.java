@@ -158,6 +158,18 @@ final class AwakeKey {
         };
     }
 
+    /** Whether there are changes that are not saved. If so, they are lost: call {@link #close}. */
+    boolean hasChanged() {
+        var changes = new Changes();
+        try {
+            Runnable applied = addChanges(changes);
+            if (changes.isEmpty()) applied.run();
+            return !changes.isEmpty();
+        } catch (RuntimeException halfChanged) {
+            return true;
+        }
+    }
+
     private Optional<ShardRequest.Fire> addTimer(String name, OptionalLong dueMillis, Changes changes) {
         KeyEntries.findTimer(open.store(), key, name).ifPresent(old -> changes.remove(KeyEntries.due(old)));
         if (dueMillis.isEmpty()) {

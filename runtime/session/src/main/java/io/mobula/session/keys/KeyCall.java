@@ -1,5 +1,8 @@
 package io.mobula.session.keys;
 
+import io.mobula.api.error.CaptureException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.Bodies;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.CodeHash;
@@ -52,9 +55,24 @@ record KeyCall<R extends @Nullable Object>(
     KeyCall<R> asStoredSend() {
         if (!StateStorage.of(from.runtime()).hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return this;
         OutboxCallProto.Builder fields = describe();
+        if (!fields.hasRequest()) refuseRefs();
         if (!fields.hasRequest() || fields.getRequest().size() > maxSavedBytes()) return this;
         SavedLambdas.sourceOf(request).ifPresent(source -> fields.setLambdaClass(source.name()));
         return with(new ShardRequest.StoredSend(request.key(), fields.build().toByteArray(), Optional.empty()));
+    }
+
+    /** For a send that cannot be saved. If the cause is a value that cannot travel at all, its submit explains that. */
+    void refuseRefs() {
+        try {
+            var _ = StateStorage.of(from.runtime()).encodeState(request);
+        } catch (ValueException | CaptureException refusal) {
+            if (refusal.code() != ErrorCode.REF_OUTSIDE_MESSAGE) return;
+            throw new ValueException(
+                    ErrorCode.REF_OUTSIDE_MESSAGE,
+                    "A send to %s is saved until it has succeeded, so it cannot hold a ref, a placement group, or an actor that is not detached. Send the ref's value, or make a call and wait for its result"
+                            .formatted(group().describe(request.key())),
+                    null);
+        }
     }
 
     /** A saved call that never finds room would stop all later calls of its shard to the keys of that name. */

@@ -112,9 +112,22 @@ final class TurnAttempt {
     @CanIgnoreReturnValue
     private Receipts.Result runAndCollect(ShardRequest asked) throws Throwable {
         Receipts.Result end = task.in(() -> setResult(perform(asked)));
-        if (deletesKey) KeyEntries.addRemoval(open.store(), turn.key(), changes);
+        if (end.thrown() != null && !hasSentEarly()) undoChanges();
+        else if (deletesKey) KeyEntries.addRemoval(open.store(), turn.key(), changes);
         else if (awake != null && object().isInCall()) applied = object().addChanges(changes);
         return end;
+    }
+
+    /** Undoes a call that has thrown. Unlike a send it is not repeated, so its exception is saved as its answer. */
+    private void undoChanges() {
+        deletesKey = false;
+        if (calls != null) calls().dropHeldSends();
+        // Most exceptions refuse a request before any change, and a new object may be expensive.
+        if (awake != null && object().isInCall() && object().hasChanged()) closeObject();
+    }
+
+    private boolean hasSentEarly() {
+        return calls != null && calls().hasSentEarly();
     }
 
     private void runOnce(ShardRequest.Once once) throws Throwable {
@@ -130,7 +143,7 @@ final class TurnAttempt {
             return;
         }
         Receipts.Result end = runAndCollect(once.request());
-        boolean hasEffects = !changes.isEmpty() || calls != null;
+        boolean hasEffects = !changes.isEmpty() || (calls != null && !calls().isEmpty());
         // A large value is cheaper to read again than to save.
         boolean isKept = !KeyCall.isStream(once) && (hasEffects || !(result instanceof Outcome.Stored));
         isInReceipt = open.receipts.add(once, hash, Optional.of(end).filter(_ -> isKept), hasEffects, changes);
@@ -194,7 +207,7 @@ final class TurnAttempt {
                 || thrown instanceof OutOfMemoryError
                 || LostProcess.find(thrown).isPresent()) return true;
         // A send is repeated, so it must leave no change and no receipt. But its own sends may have left (KEY-11).
-        return turn.isRepeatedSend() && (calls == null || !calls().hasSentEarly());
+        return turn.isRepeatedSend() && !hasSentEarly();
     }
 
     private Bodies.StreamedCall<Object, Object> watched(Bodies.StreamedCall<Object, Object> stream) {

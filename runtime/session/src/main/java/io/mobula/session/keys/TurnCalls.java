@@ -57,10 +57,11 @@ final class TurnCalls {
         return sendNow(describe(call, values), call);
     }
 
-    /** Sends the call when the turn is saved. One that cannot be saved is sent now. */
+    /** Sends the call when the turn is saved. After that save, it is sent now. */
     synchronized void send(KeyCall<?> call) {
         // A send that has left early must not count again in a repeat, whatever its values.
         OutboxCall plain = describe(call, "");
+        if (!plain.fields().hasRequest()) call.refuseRefs();
         if (!plain.fields().hasRequest() || turn.hasRun()) {
             shard.logFailure(sendNow(plain, call), CalledKey.of(call));
             hasSentEarly = true;
@@ -98,6 +99,16 @@ final class TurnCalls {
         CellRef<R> ref = shard.nestedCalls().send(entry, call, turn.level());
         calls.add(entry);
         return ref;
+    }
+
+    /** Forgets the sends that wait for the save. Calls that have left go on. */
+    synchronized void dropHeldSends() {
+        held.clear();
+        calls.removeIf(call -> !call.wasSent());
+    }
+
+    synchronized boolean isEmpty() {
+        return calls.isEmpty();
     }
 
     /** Whether a send has left before the save. To undo the turn would then change only one of two keys. */

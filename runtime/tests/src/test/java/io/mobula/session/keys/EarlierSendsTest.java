@@ -152,24 +152,16 @@ class EarlierSendsTest {
     }
 
     @Test
-    void aSendThatHasThrownWithoutItsMarkRunsAgainOnlyIfItHasChangedNothing() throws IOException {
+    void aSendThatHasThrownWithoutItsMarkIsUndoneAndRunsAgain() throws IOException {
         try (Mobula mobula = program()) {
             KeyHandle<Sum> payee = define(mobula).of("payee");
-            var changing = new ShardRequest.Call("payee", adding(1, 10));
-            var harmless = new ShardRequest.Call("payee", adding(0, 100));
-            int level = Levels.TASK;
-            assertThrows(MobulaException.class, () -> ask(mobula, new ShardRequest.Once("a", level, changing)));
-            assertThrows(MobulaException.class, () -> ask(mobula, new ShardRequest.Once("b", level, harmless)));
+            var send = new ShardRequest.Call("payee", adding(1, 10));
+            assertThrows(MobulaException.class, () -> ask(mobula, new ShardRequest.Once("a", Levels.TASK, send)));
 
             fix();
-            for (int repeat = 0; repeat < 2; repeat++) {
-                var again = new ShardRequest.Once("a", level, changing, true, Optional.empty());
-                String message = assertThrows(MobulaException.class, () -> ask(mobula, again))
-                        .getMessage();
-                assertTrue(message.contains("does not run again") && message.contains("a bug"), message);
-                ask(mobula, new ShardRequest.Once("b", level, harmless, true, Optional.empty()));
-            }
-            assertEquals(101, payee.call(Sum::snapshot).get());
+            for (int repeat = 0; repeat < 2; repeat++)
+                ask(mobula, new ShardRequest.Once("a", Levels.TASK, send, true, Optional.empty()));
+            assertEquals(11, payee.call(Sum::snapshot).get());
         }
     }
 
