@@ -5,12 +5,9 @@ import java.lang.reflect.Modifier;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Chooses forms for values that a later version of the program reads, such as checkpoints.
@@ -50,8 +47,8 @@ final class ArchiveForms extends ProgramForms {
     }
 
     private static Form mutable(Class<?> type) {
-        if (SortedMap.class.isAssignableFrom(type)) return Objects.requireNonNull(CollectionForms.exact(TreeMap.class));
-        if (SortedSet.class.isAssignableFrom(type)) return Objects.requireNonNull(CollectionForms.exact(TreeSet.class));
+        if (SortedMap.class.isAssignableFrom(type)) return CollectionForms.TREE_MAP;
+        if (SortedSet.class.isAssignableFrom(type)) return CollectionForms.TREE_SET;
         if (Map.class.isAssignableFrom(type)) return CollectionForms.LINKED_HASH_MAP;
         return Set.class.isAssignableFrom(type) ? CollectionForms.LINKED_HASH_SET : CollectionForms.ARRAY_LIST;
     }

@@ -30,15 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class CollectionForms {
     static final Form ARRAY_LIST = new CollectionForm(Tag.ARRAY_LIST, ArrayList::new);
     static final Form LINKED_HASH_SET = new CollectionForm(Tag.LINKED_HASH_SET, LinkedHashSet::newLinkedHashSet);
-    static final Form LINKED_HASH_MAP = new MapForm(Tag.LINKED_HASH_MAP, LinkedHashMap::newLinkedHashMap);
+    static final Form LINKED_HASH_MAP = new LinkedMapForm();
+    static final Form TREE_SET = new TreeSetForm();
+    static final Form TREE_MAP = new TreeMapForm();
     static final Form LIST_OF =
             new UnmodifiableForm(Tag.LIST_OF, list -> ((List<?>) list).toArray(), CollectionForms::listOf);
     static final Form ENTRY = new UnmodifiableForm(
             Tag.ENTRY,
             entry -> new Object[] {((Map.Entry<?, ?>) entry).getKey(), ((Map.Entry<?, ?>) entry).getValue()},
             parts -> new SimpleImmutableEntry<>(parts[0], parts[1]));
-
-    static final Form SORTED_VIEW = new SortedViewForm();
 
     private static final Map<Class<?>, Form> EXACT = new HashMap<>();
 
@@ -58,10 +58,11 @@ final class CollectionForms {
                 new HashSet<>(),
                 new KeptOrder.HashedSet());
         exact(Tag.LINKED_HASH_SET, LINKED_HASH_SET, new LinkedHashSet<>());
-        exact(Tag.TREE_SET, new TreeSetForm(), new TreeSet<>());
+        exact(Tag.TREE_SET, TREE_SET, new TreeSet<>());
         exact(Tag.HASH_MAP, new MapForm(Tag.HASH_MAP, HashMap::newHashMap), new HashMap<>(), new KeptOrder.HashedMap());
         exact(Tag.LINKED_HASH_MAP, LINKED_HASH_MAP, new LinkedHashMap<>());
-        exact(Tag.TREE_MAP, new TreeMapForm(), new TreeMap<>());
+        exact(Tag.TREE_MAP, TREE_MAP, new TreeMap<>());
+        Forms.register(Tag.ACCESS_ORDERED_MAP, LinkedMapForm.BY_ACCESS);
         exact(
                 Tag.CONCURRENT_HASH_MAP,
                 new MapForm(Tag.CONCURRENT_HASH_MAP, ConcurrentHashMap::new),
@@ -210,30 +211,6 @@ final class CollectionForms {
         }
     }
 
-    /**
-     * The form of a view such as the keys of a {@code TreeMap}. A view that ignores case keeps its comparator, because
-     * {@code contains} would give other answers without it. Other comparators are dropped: most are lambdas that cannot travel.
-     */
-    private static final class SortedViewForm extends Form.WriteOnly {
-        private static final Comparator<String> DESCENDING = Collections.reverseOrder(String.CASE_INSENSITIVE_ORDER);
-
-        private static Form formOf(Object view) {
-            Comparator<?> order = ((SortedSet<?>) view).comparator();
-            boolean ignoresCase = order == String.CASE_INSENSITIVE_ORDER || DESCENDING.equals(order);
-            return ignoresCase ? Form.of(TreeSet.class) : LINKED_HASH_SET;
-        }
-
-        @Override
-        void write(Encoder out, Object value) {
-            formOf(value).write(out, value);
-        }
-
-        @Override
-        Object copy(Copier copier, Object value) {
-            return formOf(value).copy(copier, value);
-        }
-    }
-
     private static void writeComparator(Encoder out, @Nullable Comparator<?> comparator) {
         try {
             out.write(comparator);
@@ -319,6 +296,39 @@ final class CollectionForms {
             }
             copier.cycles.fill(copy, parts.size() / 2, parts.iterator()::next);
             return copy;
+        }
+    }
+
+    /** The form of a {@code LinkedHashMap} in either of its orders, and of views of maps. */
+    private static final class LinkedMapForm extends Form {
+        private static final Form BY_INSERTION = new MapForm(Tag.LINKED_HASH_MAP, LinkedHashMap::newLinkedHashMap);
+        static final Form BY_ACCESS = new MapForm(Tag.ACCESS_ORDERED_MAP, _ -> new LinkedHashMap<>(16, 0.75f, true));
+
+        /** The map does not tell its order, and a read would change it. So this tries a clone. */
+        @SuppressWarnings("unchecked") // the clone is emptied
+        private static Form formOf(Object value) {
+            if (!(value instanceof LinkedHashMap<?, ?> map)) return BY_INSERTION;
+            var probe = (LinkedHashMap<Boolean, Boolean>) map.clone();
+            probe.clear();
+            probe.put(false, false);
+            probe.put(true, true);
+            var _ = probe.get(false);
+            return probe.firstEntry().getKey() ? BY_ACCESS : BY_INSERTION;
+        }
+
+        @Override
+        void write(Encoder out, Object value) {
+            formOf(value).write(out, value);
+        }
+
+        @Override
+        Object read(Decoder in, int handle) {
+            return BY_INSERTION.read(in, handle);
+        }
+
+        @Override
+        Object copy(Copier copier, Object value) {
+            return formOf(value).copy(copier, value);
         }
     }
 

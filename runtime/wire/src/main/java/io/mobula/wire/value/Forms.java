@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +111,8 @@ final class Forms {
         boolean fixed = type.getName().startsWith("java.util.ImmutableCollections$");
         // Views (subList, keySet, reversed) become ordinary collections with the same elements.
         if (List.class.isAssignableFrom(type)) return fixed ? CollectionForms.LIST_OF : CollectionForms.ARRAY_LIST;
-        if (SortedSet.class.isAssignableFrom(type)) return CollectionForms.SORTED_VIEW;
+        if (SortedSet.class.isAssignableFrom(type)) return CollectionForms.TREE_SET;
+        if (SortedMap.class.isAssignableFrom(type)) return CollectionForms.TREE_MAP;
         if (Set.class.isAssignableFrom(type)) return CollectionForms.LINKED_HASH_SET;
         if (Map.class.isAssignableFrom(type)) return CollectionForms.LINKED_HASH_MAP;
         if (Map.Entry.class.isAssignableFrom(type)) return CollectionForms.ENTRY;

@@ -172,7 +172,8 @@ public final class OutlineReader {
             case Tag.TREE_SET -> sorted("java.util.Set", () -> list("java.util.Set"));
             case Tag.ENTRY -> list("java.util.Map.Entry");
             case Tag.OBJECTS -> list(className() + "[]");
-            case Tag.HASH_MAP, Tag.LINKED_HASH_MAP, Tag.CONCURRENT_HASH_MAP -> map(source.count(2));
+            case Tag.HASH_MAP, Tag.LINKED_HASH_MAP, Tag.ACCESS_ORDERED_MAP, Tag.CONCURRENT_HASH_MAP ->
+                map(source.count(2));
             case Tag.TREE_MAP -> sorted("java.util.Map", () -> map(source.count(2)));
             case Tag.MAP_OF -> map(source.count(1) / 2);
             case Tag.BYTES -> primitives("byte[]", 'B', Byte.BYTES);

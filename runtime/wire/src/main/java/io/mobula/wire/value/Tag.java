@@ -97,6 +97,7 @@ final class Tag {
     static final int SEGMENT = TRACKED | 35;
     static final int CONSTANT = TRACKED | 36;
     static final int BY_SERIALIZER = TRACKED | 37;
+    static final int ACCESS_ORDERED_MAP = TRACKED | 38;
 
     private Tag() {}
 }

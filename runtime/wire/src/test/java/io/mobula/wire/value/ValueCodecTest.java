@@ -241,10 +241,28 @@ class ValueCodecTest {
     }
 
     @Test
-    void theKeysOfASortedMapKeepTheirOrderIfItsComparatorCannotTravel() {
+    void theKeysOfASortedMapKeepItsComparatorOrAreRefused() {
         var byLength = new TreeMap<String, Integer>((a, b) -> Integer.compare(b.length(), a.length()));
         byLength.putAll(Map.of("a", 1, "bb", 2));
-        assertEquals(List.of("bb", "a"), List.copyOf((Set<?>) there(byLength.keySet())));
+        String refusal = assertThrows(RuntimeException.class, () -> there(byLength.keySet()))
+                .getMessage();
+        assertTrue(refusal.contains("comparator()"), refusal);
+
+        var prices = new TreeMap<BigDecimal, Integer>(Map.of(new BigDecimal("1.0"), 1));
+        for (Object copy : List.of(there(prices.keySet()), isolation.copy(prices.keySet())))
+            assertTrue(((Set<?>) copy).contains(new BigDecimal("1.00")));
+    }
+
+    @Test
+    void aLinkedMapKeepsItsKindOfOrder() {
+        for (boolean byAccess : List.of(true, false)) {
+            var map = new LinkedHashMap<String, Integer>(16, 0.75f, byAccess);
+            for (String key : List.of("c", "a", "b")) map.put(key, 1);
+            for (Object copy : List.of(there(map), isolation.copy(map), map)) {
+                assertEquals(1, ((Map<?, ?>) copy).get("c"));
+                assertEquals(byAccess ? "{a=1, b=1, c=1}" : "{c=1, a=1, b=1}", copy.toString());
+            }
+        }
     }
 
     @Test
