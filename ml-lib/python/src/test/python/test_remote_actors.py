@@ -250,6 +250,25 @@ def test_the_remedies_after_a_crash_have_the_names_of_python():
             get(call.options(max_retries=retries).remote(os._exit, 1))
 
 
+def test_a_detached_actor_with_other_code_is_refused():
+    name = os.urandom(8).hex()
+
+    def start(step, unused):
+        script = {"__name__": "__main__", "started": os.urandom(8)}
+        exec(f"def step(): return started and {step}\nclass Counter:\n def add(self): return step()\n{unused}", script)
+        return remote(script["Counter"]).options(name=name, lifetime="detached", get_if_exists=True)
+
+    first = start(1, "").remote()
+    same = start(1, "def other(): pass")
+    assert get([first.add.remote(), same.remote().add.remote()]) == [1, 1]
+    assert get(call.remote(lambda: get(same.remote().add.remote()))) == 1
+    edited = start(2, "").remote()
+    with pytest.raises(mobula.MobulaError, match="other code for Counter"):
+        edited.add.remote()
+    assert get(mobula.get_actor(name).add.remote()) == 1
+    mobula.kill(edited)
+
+
 @pytest.mark.parametrize("end", [mobula.kill, lambda actor: os.kill(pid_of(actor), 9)], ids=["kill", "crash"])
 def test_an_actor_ends_with_the_actor_that_has_started_it(end):
     name = os.urandom(8).hex()

@@ -76,8 +76,9 @@ public interface ActorBuilder extends RemoteOptions<ActorBuilder> {
     <A> ActorHandle<A> start(ActorFactory<? extends A> factory);
 
     /**
-     * Returns the living actor with this name, or starts one if there is none. A detached actor keeps the code with which
-     * it started; a warning is logged if this program has other code for its class.
+     * Returns the living actor with this name, or starts one if there is none.
+     *
+     * <p>Failure: {@code CodeException} if the actor is detached, and this program has other code for its class.
      */
     <A> ActorHandle<A> getOrStart(Class<A> type, ActorFactory<? extends A> factory);
 }

@@ -69,7 +69,8 @@ public interface Mobula extends AutoCloseable {
 
     /** Starts a task that has no result. The value of the ref is null. */
     @CanIgnoreReturnValue
-    ObjectRef<Void> submit(Action body);
+    @SuppressWarnings({"UnusedTypeParameter", "TypeParameterNaming"}) // see Action
+    <NoResult extends Void> ObjectRef<Void> submit(Action body);
 
     /**
      * Starts a task that delivers elements while it runs, with default options; returns at once.
@@ -169,6 +170,7 @@ public interface Mobula extends AutoCloseable {
      * Finds the living actor with this name in the session's namespace.
      *
      * <p>Failure: {@code IllegalArgumentException} if the actor is not a {@code type}; the message names its class.
+     * {@code CodeException} if {@code type} is the class of a detached actor, and this program has other code for it.
      */
     <A> Optional<ActorHandle<A>> find(Class<A> type, String name);
 

@@ -9,6 +9,7 @@ import threading
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
+from mobula._errors import MobulaError
 from mobula._protocol.messages import Call, Held
 from mobula._protocol.packing import Inside, Objects
 from mobula._remote import calls, java, options, state
@@ -19,6 +20,7 @@ from mobula._remote.program import current, shares_jvm, variable
 from mobula._remote.refs import ObjectRef
 from mobula._remote.waiting import wait, when_ready
 from mobula._snapshot import by_value
+from mobula._snapshot.actor_version import ActorVersion, version_of
 from mobula.exceptions import ActorClassInheritanceException, PendingCallsLimitExceeded
 from mobula.job_config import _LIFETIME_VARIABLE
 
@@ -41,6 +43,8 @@ class _Description(NamedTuple):
     """The options of each method, its `parameters`, and the options of the actor that its calls must know."""
     is_java: bool = False
     """Whether Java has started it. Only a call tells which methods it has."""
+    version: tuple[Any, ...] = ()
+    """The fields of its `ActorVersion`, if it is detached."""
 
 
 _OF_JAVA = _Description("from Java", False, 0, {}, is_java=True)
@@ -87,6 +91,8 @@ class ActorClass(Constant):
             given = {**given, "name": f"{self.__name__}-{os.urandom(6).hex()}"}
         concurrency = given.get("max_concurrency", _DEFAULT_COROUTINES if calls.is_async(kind) else 1)
         description = self._describe(concurrency)
+        if is_detached:
+            description = description._replace(version=tuple(version_of(kind)))
         own = {
             **self._saving(description),
             "type": type_of(kind),
@@ -106,6 +112,7 @@ class ActorClass(Constant):
         handle = _ask_for_handle("start", sent, code.held(connection), packed, Objects(dependencies))
         assert handle is not None
         handle._mobula.description = None if own["mayExist"] else description
+        handle._mobula.expected = description.version
         return handle
 
     def _saving(self, description: _Description) -> Given:
@@ -157,10 +164,12 @@ class ActorClass(Constant):
 
 
 class _Actor:
-    def __init__(self, held: Held, identity: str, description: _Description | None) -> None:
+    def __init__(self, held: Held, identity: str, description: _Description | None, expected: tuple[Any, ...] = ()) -> None:
         self.held = held
         self.id = identity
         self.description = description
+        self.expected = expected
+        """The version of the class with which this program has asked for the actor."""
         self.pending: set[ObjectRef[Any]] = set()
         """The unfinished calls through this handle, if the actor has `max_pending_calls`."""
         self.pending_lock = threading.Lock()
@@ -171,11 +180,22 @@ class _Actor:
             connection = current()
             with connection.waiting():
                 text = connection.ask("describe", self.held)
-            self.description = _OF_JAVA if text is None else _Description(*pickle.loads(base64.b64decode(text)))
+            found = _OF_JAVA if text is None else _Description(*pickle.loads(base64.b64decode(text)))
+            self._check_code(found)
+            self.description = found
         return self.description
 
+    def _check_code(self, found: _Description) -> None:
+        if self.expected and found.version and ActorVersion(*found.version).differs_from(ActorVersion(*self.expected)):
+            raise MobulaError(
+                "CODE_MISMATCH",
+                f"The actor {self.id} was started with other code for {found.name} than this program has. To replace it,"
+                " kill() it and start it again. To call its code, for example to read its state, use get_actor()",
+            )
+
     def __reduce__(self) -> tuple[Any, ...]:
-        return _Actor, (Inside(self.held), self.id, self.description)
+        unchecked = (self.expected,) if self.description is None and self.expected else ()
+        return _Actor, (Inside(self.held), self.id, self.description, *unchecked)
 
 
 class ActorHandle(Constant):

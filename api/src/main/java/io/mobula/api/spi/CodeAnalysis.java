@@ -23,6 +23,9 @@ public interface CodeAnalysis {
     /** See {@link CodeHash#ofActor}. The type is the declared result of the factory. */
     OptionalLong hashActor(Class<?> owner, BodyCode factory, Class<?> type);
 
+    /** See {@link CodeHash#ofActorClass}. */
+    OptionalLong hashActorClass(Class<?> type);
+
     /** See {@link CodeHash#textsOf}. */
     List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses);
 

@@ -67,9 +67,18 @@ public final class CodeHash {
      * new code with their nodes, and for those of jshell, which get it with their calls.
      */
     public static OptionalLong ofActor(Body factory) {
-        String owner = factory.code().owner();
-        if (owner.startsWith("io/mobula/") || ClassFiles.ofJShell(owner)) return OptionalLong.empty();
+        if (getsNewCode(factory.code().owner())) return OptionalLong.empty();
         return factory.resolved().actorHash(factory.answerType());
+    }
+
+    /** Equals {@link #ofActor} for a factory that creates this class, and no subclass. Cost: milliseconds for each call. */
+    public static OptionalLong ofActorClass(Class<?> type) {
+        if (getsNewCode(type.getName().replace('.', '/'))) return OptionalLong.empty();
+        return InstalledAnalysis.get().hashActorClass(type);
+    }
+
+    private static boolean getsNewCode(String internalName) {
+        return internalName.startsWith("io/mobula/") || ClassFiles.ofJShell(internalName);
     }
 
     public static long of(Body body) {

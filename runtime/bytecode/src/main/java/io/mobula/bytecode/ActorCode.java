@@ -9,16 +9,25 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Computes {@link CodeHash#ofActor}. */
 final class ActorCode {
     private ActorCode() {}
 
     static OptionalLong hash(Class<?> owner, BodyCode factory, Class<?> type) {
+        return hash(type, name -> createdSubtypes(owner, factory, name));
+    }
+
+    static OptionalLong hash(Class<?> type) {
+        return hash(type, _ -> new TreeSet<>());
+    }
+
+    private static OptionalLong hash(Class<?> type, Function<String, SortedSet<String>> subtypes) {
         var classes = ProgramClasses.around(type);
         String name = type.getName().replace('.', '/');
         if (classes.find(name).isEmpty()) return OptionalLong.empty();
-        SortedSet<String> actors = createdSubtypes(owner, factory, name);
+        SortedSet<String> actors = subtypes.apply(name);
         actors.add(name);
         for (String actor : List.copyOf(actors))
             for (ClassModel each : classes.withSupertypes(actor))

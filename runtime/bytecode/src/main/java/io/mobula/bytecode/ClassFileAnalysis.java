@@ -32,6 +32,11 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     }
 
     @Override
+    public OptionalLong hashActorClass(Class<?> type) {
+        return ActorCode.hash(type);
+    }
+
+    @Override
     public List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses) {
         return ReachedCode.texts(owner, code, objectClasses);
     }

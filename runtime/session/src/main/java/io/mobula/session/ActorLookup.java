@@ -1,6 +1,9 @@
 package io.mobula.session;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.error.CodeException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.spi.CodeHash;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryReply;
@@ -8,11 +11,36 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.process.DirectoryAccess;
 import io.mobula.session.error.ActorNames;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /** Finds actors by name. */
 public record ActorLookup(MobulaSession session) {
+    static final ClassValue<OptionalLong> CLASS_HASHES = new ClassValue<>() {
+        @Override
+        protected OptionalLong computeValue(Class<?> type) {
+            return CodeHash.ofActorClass(type);
+        }
+    };
+
     <A> Optional<ActorHandle<A>> find(Class<A> type, String name) {
-        return record(name).map(found -> handle(type, found));
+        return record(name).map(found -> {
+            // A program that asks for a supertype has no code of its own in mind.
+            if (found.spec().type().equals(type.getName())) checkCode(found.spec(), () -> CLASS_HASHES.get(type));
+            return handle(type, found);
+        });
+    }
+
+    /** Refuses the actor of another program if this program has other code for its class (ADR 142). */
+    void checkCode(ActorSpec running, Supplier<OptionalLong> ownHash) {
+        if (running.codeHash().isEmpty() || running.job().equals(session.job())) return;
+        OptionalLong own = ownHash.get();
+        if (own.isEmpty() || own.equals(running.codeHash())) return;
+        throw new CodeException(
+                ErrorCode.CODE_MISMATCH,
+                "%s was started with other code for %s than this program has. To replace it, stop what find(Object.class, name) returns, and start it again; take its snapshot() first if you need its state. To call its code, find it by an interface"
+                        .formatted(ActorNames.full(running), ActorNames.userClass(running.type())),
+                null);
     }
 
     Optional<ActorRecord> record(String name) {

@@ -79,24 +79,15 @@ final class ActorStart {
     }
 
     private <A> ActorHandle<A> existing(Class<A> type, ActorRecord found) {
-        ActorHandle<A> handle = new ActorLookup(session).handle(type, found);
-        if (!found.spec().job().equals(session.job())) runtime.warnings().checkActorCode(found.spec(), factory);
+        var lookup = new ActorLookup(session);
+        ActorHandle<A> handle = lookup.handle(type, found);
+        lookup.checkCode(found.spec(), () -> CodeHash.ofActor(factory));
         return handle;
     }
 
     /** Only a detached actor on a cluster outlives the build that has started it. */
     private OptionalLong codeHash() {
-        if (!settings.policy().detached() || runtime.isEmbedded()) return OptionalLong.empty();
-        OptionalLong hash = CodeHash.ofActor(factory);
-        if (hash.isEmpty()) return hash;
-        // The hash serves only a warning, so the start must not fail for it.
-        var isKept = runtime.process()
-                .directory()
-                .hasProtocol(ActorSpec.CODE_HASH_SINCE_PROTOCOL)
-                .exceptionally(_ -> false);
-        return BlockingWaits.forFuture(isKept, "Asking for the cluster's protocol version")
-                ? hash
-                : OptionalLong.empty();
+        return settings.policy().detached() && !runtime.isEmbedded() ? CodeHash.ofActor(factory) : OptionalLong.empty();
     }
 
     private DirectoryReply answered(CompletableFuture<DirectoryReply> answer, ActorSpec spec) {
@@ -120,8 +111,9 @@ final class ActorStart {
     }
 
     private Entry entry(Class<?> javaClass) {
-        String type = ActorNames.storedType(javaClass, factory);
         OptionalLong codeHash = codeHash();
+        boolean isOfSubtype = codeHash.isPresent() && !codeHash.equals(ActorLookup.CLASS_HASHES.get(javaClass));
+        String type = isOfSubtype ? ActorNames.storedSupertype(javaClass) : ActorNames.storedType(javaClass, factory);
         TaskId drawn = session.nextLife(factory.code().codeHash());
         var id = new ActorId(drawn.high(), drawn.low());
         Payloads.Creation creation = settings.policy().detached()

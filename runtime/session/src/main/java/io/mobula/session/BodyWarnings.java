@@ -1,16 +1,10 @@
 package io.mobula.session;
 
-import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
-import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.StaticState;
-import io.mobula.core.directory.ActorSpec;
-import io.mobula.core.id.ActorId;
-import io.mobula.session.error.ActorNames;
 import io.mobula.system.LazyLogger;
 import java.time.Duration;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -25,7 +19,6 @@ import org.slf4j.Logger;
 
 /**
  * Warns of bodies that behave differently on a cluster: they use statics of this JVM, or share a random generator. Once for each place in the code.
- * Also warns of a running actor whose code differs from that of its factory.
  *
  * <p>Thread safety: any thread. Class files are read on threads of the common pool.
  */
@@ -47,9 +40,6 @@ final class BodyWarnings {
 
     /** Bodies that share a random generator and were reported. */
     private final Set<BodyCode> sharing = ConcurrentHashMap.newKeySet();
-
-    /** Actors of other programs whose code was compared. */
-    private final Set<ActorId> compared = ConcurrentHashMap.newKeySet();
 
     /** Checks under way or done. They do not refer to bodies: those would keep the values of captured refs alive. */
     private final Queue<CompletableFuture<Void>> checks = new ConcurrentLinkedQueue<>();
@@ -93,21 +83,6 @@ final class BodyWarnings {
      */
     private void begin(Body body) {
         if (RunningTask.current() == null) checks.add(StaticState.warnSoon(body, LOG::warn));
-    }
-
-    /** Warns once if the running actor has other code than the actor that this factory would create (ADR 142). */
-    void checkActorCode(ActorSpec running, Body factory) {
-        if (running.codeHash().isEmpty() || !compared.add(running.id())) return;
-        checks.add(CompletableFuture.runAsync(() -> {
-            OptionalLong own = CodeHash.ofActor(factory);
-            if (own.isEmpty() || own.equals(running.codeHash())) return;
-            LOG.warn(
-                    "{} was started with other code for {} than this program has, and your calls run that other code."
-                            + " To use this program's code, stop() the actor and start it again. Its state is then lost [{}]",
-                    ActorNames.full(running),
-                    ActorNames.userClass(running.type()),
-                    ErrorCode.CODE_MISMATCH);
-        }));
     }
 
     /** Waits a moment for checks under way: a short program would end before their warnings. */

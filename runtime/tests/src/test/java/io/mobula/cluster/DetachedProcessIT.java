@@ -151,9 +151,24 @@ class DetachedProcessIT {
                 private int count = START;
             }
 
+            static void refused(String what, Runnable lookUp) {
+                try {
+                    lookUp.run();
+                } catch (io.mobula.api.error.CodeException refusal) {
+                    System.out.println(what + " " + refusal.code());
+                }
+            }
+
             public static void main(String[] arguments) throws Exception {
                 try (Mobula mobula = Mobula.connect(ConnectOptions.to(arguments[0]).withDirectory(Path.of(arguments[1])))) {
-                    ActorHandle<Counter> counter = mobula.actor().name("tally").detached().getOrStart(Counter.class, Counter::new);
+                    ActorBuilder tally = mobula.actor().name("tally").detached();
+                    if (arguments.length > 2) {
+                        refused("find", () -> mobula.find(Counter.class, "tally"));
+                        refused("getOrStart", () -> tally.getOrStart(Counter.class, Counter::new));
+                        mobula.find(Object.class, "tally").orElseThrow().stop().get();
+                    }
+                    mobula.find(Counter.class, "tally");
+                    ActorHandle<Counter> counter = tally.getOrStart(Counter.class, Counter::new);
                     int times = 2;
                     System.out.println(counter.call(c -> c.count += STEP).get());
                     System.out.println(counter.call(c -> c.count += STEP * times).get());
@@ -229,13 +244,12 @@ class DetachedProcessIT {
     }
 
     @Test
-    void callsFromANewBuildOfTheProgramRunTheNewCodeAndAnEditedActorCausesAWarning(LocalCluster cluster)
-            throws Exception {
+    void callsFromANewBuildOfTheProgramRunTheNewCodeAndAnEditedActorIsRefused(LocalCluster cluster) throws Exception {
         assertEquals(List.of("1", "3"), tally(cluster, 1, 0));
         assertEquals(List.of("13", "33"), tally(cluster, 10, 0));
-        List<String> lines = tally(cluster, 100, 5, "stop");
-        assertTrue(lines.containsAll(List.of("133", "333")), lines::toString);
-        assertTrue(lines.toString().contains("was started with other code for Tally$Counter"), lines::toString);
+        assertEquals(
+                List.of("find CODE_MISMATCH", "getOrStart CODE_MISMATCH", "105", "305"),
+                tally(cluster, 100, 5, "replace"));
     }
 
     private static List<String> tally(LocalCluster cluster, int step, int start, String... more) throws Exception {

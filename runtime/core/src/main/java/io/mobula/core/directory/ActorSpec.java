@@ -39,8 +39,6 @@ public record ActorSpec(
         Policy policy,
         List<DurableValue> values,
         OptionalLong codeHash) {
-    public static final int CODE_HASH_SINCE_PROTOCOL = 6;
-
     /** A concurrency group, with the maximum number of calls that run at once. */
     public record Lane(String name, int limit) {
         public Lane {

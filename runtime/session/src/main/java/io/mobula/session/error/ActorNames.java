@@ -17,6 +17,11 @@ public final class ActorNames {
         return namesItself ? type.getName() + ":" + factory.taskName() : type.getName();
     }
 
+    /** For an actor whose code is more than that of the type. It differs from the type's name, so {@code find} compares no code. */
+    public static String storedSupertype(Class<?> type) {
+        return type.getName() + ":" + type.getName();
+    }
+
     public static String javaClass(String storedType) {
         return storedType.split(":", 2)[0];
     }
