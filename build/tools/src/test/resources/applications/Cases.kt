@@ -66,7 +66,8 @@ fun tasks(mobula: Mobula) {
     val nine = mobula.submit(Square(3))
     expect(10, mobula.submit(inlined { nine.get() + 1 }).get())
     expect(18, nine.map { it * 2 }.get())
-    expect(null, mobula.submit { nine.get() }.get())
+    expect(null, mobula.submit<Void> { nine.get() }.get())
+    expect(9, mobula.submit<Int> { nine.get() }.get())
     var count = 0
     expect(1, mobula.submit(Task { ++count }).get())
     expect(0, count)

@@ -62,7 +62,8 @@ public interface TaskBuilder extends RemoteOptions<TaskBuilder> {
      * if the body cannot be sent to another process.
      */
     @CanIgnoreReturnValue
-    ObjectRef<Void> submit(Action body);
+    @SuppressWarnings({"UnusedTypeParameter", "TypeParameterNaming"}) // see Action
+    <NoResult extends Void> ObjectRef<Void> submit(Action body);
 
     /**
      * Starts a task that returns a list, and gives each element of the list a ref of its own. The elements are stored

@@ -79,7 +79,8 @@ public final class CodeTask extends Policies<CodeTask> {
         return CodeScope.load(CodeScope.scope(), task(body, Optional.of(code(undo)::undoing)));
     }
 
-    public void run(Action body) {
+    @SuppressWarnings({"UnusedTypeParameter", "TypeParameterNaming"}) // see Action
+    public <NoResult extends Void> void run(Action body) {
         var _ = task(body, Optional.empty());
     }
 

@@ -95,7 +95,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         return task(UserBody.check(body), Optional.of(UserBody.check(undo)));
     }
 
-    public Out<Void> run(Action body) {
+    @SuppressWarnings({"UnusedTypeParameter", "TypeParameterNaming"}) // see Action
+    public <NoResult extends Void> Out<Void> run(Action body) {
         return task(UserBody.check(body), Optional.empty());
     }
 

@@ -44,7 +44,8 @@ public final class Steps {
         return task(name).run(body);
     }
 
-    public void task(String name, Action body) {
+    @SuppressWarnings({"UnusedTypeParameter", "TypeParameterNaming"}) // see Action
+    public <NoResult extends Void> void task(String name, Action body) {
         task(name).run(body);
     }
 

@@ -35,7 +35,8 @@ public final class Wiring {
     }
 
     @CanIgnoreReturnValue
-    public Out<Void> task(String name, Action body) {
+    @SuppressWarnings({"UnusedTypeParameter", "TypeParameterNaming"}) // see Action
+    public <NoResult extends Void> Out<Void> task(String name, Action body) {
         return task(name).run(body);
     }
 
