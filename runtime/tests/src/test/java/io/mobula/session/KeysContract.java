@@ -45,6 +45,7 @@ interface KeysContract extends ContractBase {
     final class Notes implements Restorable<List<String>>, TimerListener, AutoCloseable {
         final String key;
         final Map<String, List<Integer>> pages = ActorContext.current().savedMap("pages");
+        final List<List<Integer>> open = new ArrayList<>();
         final List<String> words = new ArrayList<>();
         final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
         Optional<Gate> closing = Optional.empty();
@@ -423,6 +424,21 @@ interface KeysContract extends ContractBase {
         actor.call(n -> n.resumed.complete(true)).get();
         assertTrue(changed.get());
         assertEquals(List.of(1), actor.call(n -> n.pages.get("late")).get());
+    }
+
+    @Test
+    default void aValueBelongsToTheMapWhileACallThatHasTakenItFromAFieldIsOpen() {
+        ActorHandle<Notes> actor = mobula().start(() -> new Notes("plain"));
+        actor.call(n -> n.open.add(n.pages.computeIfAbsent("taken", _ -> new ArrayList<>())))
+                .get();
+        ObjectRef<Boolean> changed = actor.callAsync(n -> {
+            List<Integer> page = n.open.removeFirst();
+            return n.resumed.thenApply(_ -> page.add(1));
+        });
+        actor.call(n -> n.add("takes a snapshot")).get();
+        actor.call(n -> n.resumed.complete(true)).get();
+        assertTrue(changed.get());
+        assertEquals(List.of(1), actor.call(n -> n.pages.get("taken")).get());
     }
 
     /** Its snapshot is whatever a call has chosen. */

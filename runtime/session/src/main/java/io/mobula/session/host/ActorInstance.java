@@ -214,6 +214,7 @@ final class ActorInstance implements RunningTask.Actor {
         var answer = new CallAnswer(this, call, runtime, running, System.nanoTime());
         if (saving == null) return answer.unlessSendsAreOpen(outcome(answer, run, null));
         saving.gate().callBegins();
+        tellMaps(running);
         Runnable rest;
         // No snapshot may be taken until the answer is noted: it would hold the call's effects, but not that the call
         // was done.
@@ -252,7 +253,14 @@ final class ActorInstance implements RunningTask.Actor {
     @Override
     public void callResumes() {
         Snapshots saving = snapshots;
-        if (saving != null) saving.gate().callResumes();
+        if (saving == null) return;
+        saving.gate().callResumes();
+        tellMaps(RunningTask.current());
+    }
+
+    private void tellMaps(@Nullable RunningTask running) {
+        ActorMaps open = maps;
+        if (open != null && running != null) open.callRuns(running);
     }
 
     String node() {

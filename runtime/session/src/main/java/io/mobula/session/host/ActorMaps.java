@@ -6,6 +6,7 @@ import io.mobula.entries.Changes;
 import io.mobula.entries.EntryStore;
 import io.mobula.entries.Image;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.RunningTask;
 import io.mobula.session.state.SavedMaps;
 import io.mobula.session.state.StateStorage;
 import java.util.List;
@@ -34,6 +35,10 @@ final class ActorMaps {
 
     void takeTypesFrom(Object actor) {
         maps.takeTypesFrom(actor);
+    }
+
+    void callRuns(RunningTask call) {
+        maps.callRuns(call);
     }
 
     /** Call it only while no call of the actor runs. It may write a file. */

@@ -1,5 +1,7 @@
 package io.mobula.session.state;
 
+import io.mobula.session.RunningTask;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether an actor can still change a value of its saved maps (MAP-1). A walk through a large actor is slow, so
  * it waits until the values that it might release have cost about as much to encode.
  *
- * <p>Thread safety: one save at a time.
+ * <p>Thread safety: guarded by its {@link SavedMaps}.
  */
 final class HeldValues {
     /** The estimated cost of encoding a small value, in references that a walk follows meanwhile. */
@@ -21,6 +23,18 @@ final class HeldValues {
 
     /** The actor's objects, if the present save has needed them. */
     private @Nullable ObjectGraph ofActor;
+
+    private final List<RunningTask> recentCalls = new ArrayList<>(0);
+
+    void callRuns(RunningTask call) {
+        recentCalls.removeIf(other -> other.hasEnded() || other.equals(call));
+        recentCalls.add(call);
+    }
+
+    /** The calls that have run since the last save. One that waits may have moved a value from a field to a variable. */
+    List<RunningTask> recentCalls() {
+        return recentCalls;
+    }
 
     /** Whether the map must keep the value, which it has just encoded. Errs towards keeping it. */
     boolean isHeld(Object actor, Object value, int encodedBytes) {
@@ -45,6 +59,7 @@ final class HeldValues {
 
     void endSave() {
         ofActor = null;
+        recentCalls.clear();
         isWalkDue = costSinceWalk >= costOfWalk;
     }
 }

@@ -57,6 +57,13 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
         /** The calls that may still change the value. */
         final List<RunningTask> calls = new ArrayList<>(1);
 
+        /** False if the last save has found that the actor cannot reach the value, and no call has used it since. */
+        boolean mayBeInActor;
+
+        void addCall(RunningTask call) {
+            if (!calls.contains(call)) calls.add(call);
+        }
+
         void savedAs(byte @Nullable [] bytes) {
             saved = bytes;
             loaded = null;
@@ -226,19 +233,23 @@ final class SavedMap<V> extends AbstractMap<String, V> implements Serializable {
         used.put(entry, value);
         value.calls.removeIf(RunningTask::hasEnded);
         RunningTask call = RunningTask.current();
-        if (call != null && !value.calls.contains(call)) value.calls.add(call);
+        if (call != null) value.addCall(call);
+        value.mayBeInActor = true;
     }
 
     /** See {@link SavedMaps#addChanges}. */
     synchronized Runnable addChanges(Object actor, HeldValues held, Changes changes) {
         var encoded = new ArrayList<Runnable>();
         used.forEach((entry, each) -> {
-            each.calls.removeIf(RunningTask::hasEnded);
             V value = each.value;
+            if (each.mayBeInActor && value != null && !isConstant(value))
+                held.recentCalls().forEach(each::addCall);
+            each.calls.removeIf(RunningTask::hasEnded);
             byte[] bytes = value == null ? null : storage.encodeState(value);
             if (bytes == null && each.saved != null) changes.remove(entry);
             if (bytes != null && hasChanged(each, bytes)) changes.put(entry, bytes);
             boolean isHeld = value != null && bytes != null && held.isHeld(actor, value, bytes.length);
+            each.mayBeInActor = isHeld;
             encoded.add(isHeld ? () -> each.savedAs(bytes) : () -> applied(entry, each, value, bytes));
         });
         long newSize = size;

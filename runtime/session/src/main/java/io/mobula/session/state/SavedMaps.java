@@ -4,6 +4,7 @@ import io.mobula.api.spi.KeyHandles;
 import io.mobula.entries.Changes;
 import io.mobula.entries.EntryStore;
 import io.mobula.session.MobulaSession;
+import io.mobula.session.RunningTask;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -58,6 +59,11 @@ public final class SavedMaps {
         } finally {
             held.endSave();
         }
+    }
+
+    /** Call it when a call begins or resumes, if a save may happen while that call waits. */
+    public synchronized void callRuns(RunningTask call) {
+        held.callRuns(call);
     }
 
     /** The values that belong to the maps now, by identity, each with the name of its map. */
