@@ -38,7 +38,10 @@ public interface ActorHandle<A> {
     @CanIgnoreReturnValue
     ObjectRef<Void> run(ActorAction<? super A> action);
 
-    /** Calls a method without waiting for its end. If the call fails, this process logs the failure. */
+    /**
+     * Calls a method without waiting for its end. If the call fails, this process logs the failure. A program that closes
+     * its session waits for its sends to the detached actors of a cluster, until none has ended for 30 s.
+     */
     void send(ActorAction<? super A> action);
 
     /**

@@ -164,7 +164,9 @@ class ActorClass(Constant):
 
 
 class _Actor:
-    def __init__(self, held: Held, identity: str, description: _Description | None, expected: tuple[Any, ...] = ()) -> None:
+    def __init__(
+        self, held: Held, identity: str, description: _Description | None, expected: tuple[Any, ...] = ()
+    ) -> None:
         self.held = held
         self.id = identity
         self.description = description
@@ -189,8 +191,8 @@ class _Actor:
         if self.expected and found.version and ActorVersion(*found.version).differs_from(ActorVersion(*self.expected)):
             raise MobulaError(
                 "CODE_MISMATCH",
-                f"The actor {self.id} was started with other code for {found.name} than this program has. To replace it,"
-                " kill() it and start it again. To call its code, for example to read its state, use get_actor()",
+                f"The actor {self.id} was started with other code for {found.name} than this program has. To replace"
+                " it, kill() it and start it again. To call its code, for example to read its state, use get_actor()",
             )
 
     def __reduce__(self) -> tuple[Any, ...]:

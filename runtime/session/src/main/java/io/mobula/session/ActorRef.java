@@ -104,7 +104,11 @@ public final class ActorRef<A> implements ActorHandle<A>, SessionBound, Serializ
 
     @Override
     public void send(ActorAction<? super A> action) {
-        SendFailureLog.watch(submit(Body.of(action)), () -> "An actor call made with send(…)");
+        CellRef<Void> sent = submit(Body.of(action));
+        SendFailureLog.watch(sent, () -> "An actor call made with send(…)");
+        // Mobula's own actors get sends that last, and that no program needs at its end.
+        if (spec.detached() && !runtime().isEmbedded() && !spec.type().startsWith("io.mobula."))
+            session.here().lifecycle().awaitAtClose(sent);
     }
 
     @Override

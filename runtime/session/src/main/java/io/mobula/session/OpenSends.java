@@ -15,7 +15,7 @@ final class OpenSends {
     private static final Logger LOG = LazyLogger.of(OpenSends.class);
 
     /** Longer than a shard may take to move, or to get a new version. */
-    private static final Duration MAX_WITHOUT_PROGRESS = Duration.ofSeconds(30);
+    static final Duration MAX_WITHOUT_PROGRESS = Duration.ofSeconds(30);
 
     /** The wait of a JVM that ends with an open session. That may be because of Ctrl-C. */
     private static final Duration MAX_AT_EXIT = Duration.ofSeconds(2);

@@ -22,6 +22,7 @@ public final class SessionLifecycle {
     private final String name;
     private final Runnable end;
     private final OpenSends sends = new OpenSends();
+    private final SendCount sendsToActors = new SendCount();
     private volatile boolean closed;
     private volatile boolean readOnly;
     /** The reason why the cluster has given up this session; null if it has not. */
@@ -72,8 +73,14 @@ public final class SessionLifecycle {
         else if (running != null) running.awaitAtEnd(send, receivers);
     }
 
+    /** Lets the closing of a program's session wait for this send to an actor that outlives the program. */
+    void awaitAtClose(CellRef<?> send) {
+        if (process.isPresent()) sendsToActors.add(send);
+    }
+
     /** Implements {@link io.mobula.api.spi.KeyService#awaitSends}. */
     public Optional<String> awaitSends() {
+        sendsToActors.await(Long.MAX_VALUE, OpenSends.MAX_WITHOUT_PROGRESS);
         return sends.await();
     }
 

@@ -173,6 +173,7 @@ class DetachedProcessIT {
                     System.out.println(counter.call(c -> c.count += STEP).get());
                     System.out.println(counter.call(c -> c.count += STEP * times).get());
                     if (arguments.length > 2) counter.stop().get();
+                    else counter.send(c -> { Thread.sleep(300); c.count += 1000; });
                 }
             }
         }
@@ -246,7 +247,7 @@ class DetachedProcessIT {
     @Test
     void callsFromANewBuildOfTheProgramRunTheNewCodeAndAnEditedActorIsRefused(LocalCluster cluster) throws Exception {
         assertEquals(List.of("1", "3"), tally(cluster, 1, 0));
-        assertEquals(List.of("13", "33"), tally(cluster, 10, 0));
+        assertEquals(List.of("1013", "1033"), tally(cluster, 10, 0));
         assertEquals(
                 List.of("find CODE_MISMATCH", "getOrStart CODE_MISMATCH", "105", "305"),
                 tally(cluster, 100, 5, "replace"));
