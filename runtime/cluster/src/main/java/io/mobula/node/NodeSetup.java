@@ -17,6 +17,7 @@ import io.mobula.config.PortRange;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
+import io.mobula.credential.JobToken;
 import io.mobula.tls.Credentials;
 import java.time.Instant;
 import java.util.Optional;
@@ -49,6 +50,7 @@ record NodeSetup(
 
     /** @param bundle the whole capacity of a process that was started for one bundle */
     static NodeSetup ofExecutor(MobulaConfig config, Optional<Demand> bundle) {
+        JobToken.prepare();
         return of(config, bundle, ListenAddresses::bind);
     }
 

@@ -1,16 +1,17 @@
 package io.mobula.call;
 
 import com.google.protobuf.ByteString;
+import io.mobula.code.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The secret that gives access to a cluster. It is compared in constant time and never printed. */
 public final class Token {
-    private static final String MAC = "HmacSHA256";
+    private static final int BLOCK_BYTES = 64;
+    private static final byte INNER_PAD = 0x36;
+    private static final byte OUTER_PAD = 0x5c;
 
     private final byte[] secret;
 
@@ -36,15 +37,24 @@ public final class Token {
         return HexFormat.of().formatHex(authenticate(purpose.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** A code of 32 bytes for a message. Only holders of the token can compute it. */
+    /**
+     * A code of 32 bytes for a message. Only holders of the token can compute it.
+     *
+     * <p>Source: HMAC with SHA-256, RFC 2104. The JDK's {@code Mac} would load its policy for ciphers in every program.
+     */
     public byte[] authenticate(byte[] message) {
-        try {
-            Mac mac = Mac.getInstance(MAC);
-            mac.init(new SecretKeySpec(secret.length == 0 ? new byte[1] : secret, MAC));
-            return mac.doFinal(message);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + MAC, e);
-        }
+        MessageDigest digest = Sha256.algorithm();
+        byte[] key = secret.length > BLOCK_BYTES ? digest.digest(secret) : secret;
+        digest.update(block(key, INNER_PAD));
+        byte[] inner = digest.digest(message);
+        digest.update(block(key, OUTER_PAD));
+        return digest.digest(inner);
+    }
+
+    private static byte[] block(byte[] key, byte pad) {
+        byte[] block = Arrays.copyOf(key, BLOCK_BYTES);
+        for (int i = 0; i < BLOCK_BYTES; i++) block[i] ^= pad;
+        return block;
     }
 
     @Override

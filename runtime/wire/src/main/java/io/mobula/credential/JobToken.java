@@ -49,9 +49,7 @@ public final class JobToken {
 
     /** Creates a token that works until the file is deleted. */
     public static JobToken issue(String credential, Path file) throws IOException {
-        byte[] random = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(random);
-        var token = new JobToken(HexFormat.of().formatHex(random), file.toAbsolutePath());
+        var token = new JobToken(randomKey(), file.toAbsolutePath());
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
             Files.write(file, token.cipher(Cipher.ENCRYPT_MODE).doFinal(credential.getBytes(UTF_8)));
@@ -59,6 +57,23 @@ public final class JobToken {
             throw new IllegalStateException("every JDK has AES-GCM", e);
         }
         return token;
+    }
+
+    /** Loads the cipher, so that a spare executor does that before its job waits for it. */
+    public static void prepare() {
+        try {
+            var _ = new JobToken(randomKey(), Path.of(""))
+                    .cipher(Cipher.ENCRYPT_MODE)
+                    .doFinal();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+    }
+
+    private static String randomKey() {
+        byte[] random = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
     }
 
     /** The token in these variables, which may be a job's or the cluster's; without one, that of this executor. */
