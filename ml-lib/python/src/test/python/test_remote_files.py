@@ -345,6 +345,28 @@ def test_generated_programs_see_and_leave_the_folder_of_a_plain_run(run):
     assert ended.stdout == "[]\n", ended.stderr
 
 
+@on_cluster
+def test_the_equal_lines_of_all_nodes_arrive_and_an_equal_file_counts_once(run):
+    script = """
+        import logging, pathlib, mobula
+
+        @mobula.remote(num_cpus=0.1, scheduling_strategy="SPREAD")
+        class Clerk:
+            def write(self):
+                logging.basicConfig(filename="results/logged", format="%(message)s")
+                logging.warning("done")
+                for name, mode in ("appended", "a"), ("written", "w"):
+                    with open(f"results/{name}", mode) as file:
+                        file.write("done\\n")
+
+        clerks = [Clerk.remote(), Clerk.remote()]
+        mobula.get([clerk.write.remote() for clerk in clerks * 3])
+        print(*(pathlib.Path("results", name).read_text().count("done") for name in ("logged", "appended", "written")))
+    """
+    ended = run({"scripts/main.py": script}, "copy")
+    assert ended.stdout == "6 6 1\n", ended.stderr
+
+
 def test_a_worker_notes_the_size_at_which_it_has_begun_to_append(tmp_path):
     script = """if 1:
         import os
