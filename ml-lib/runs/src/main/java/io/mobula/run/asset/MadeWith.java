@@ -1,6 +1,6 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.cache.KeyFacts;
+import io.mobula.run.log.KeyFacts;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import io.mobula.run.record.Field;

@@ -1,7 +1,6 @@
 package io.mobula.run.asset;
 
 import io.mobula.json.JsonRules;
-import io.mobula.run.cache.UsedFacts;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param inputs the parts of the run's input that reach the step
  * @param reached decides in place of the fixed facts, which have each project as a whole. They remain for the versions
  *     of release {@code bab90e384}, and for a step that runs for each file
- * @param used the {@link UsedFacts} of these steps
+ * @param used the captured objects, static fields, resources and libraries of these steps
  */
 public record ProducerFacts(
         @Field(1) String step,

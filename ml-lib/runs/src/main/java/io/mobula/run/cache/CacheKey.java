@@ -3,6 +3,7 @@ package io.mobula.run.cache;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.KeyFacts;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;

@@ -6,6 +6,7 @@ import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.UsedCode.Extent;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.KeyFacts;
 import io.mobula.run.log.Values;
 import java.io.IOException;
 import java.io.InputStream;

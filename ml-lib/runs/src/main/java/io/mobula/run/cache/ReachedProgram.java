@@ -5,6 +5,7 @@ import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.UsedCode.Extent;
 import io.mobula.api.spi.UsedCode.StaticField;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.KeyFacts;
 import io.mobula.run.log.Values;
 import java.io.IOException;
 import java.util.LinkedHashMap;

@@ -2,6 +2,7 @@ package io.mobula.run.cache;
 
 import io.mobula.api.spi.Body;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.KeyFacts;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Values;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.mobula.run.exec;
 
 import io.mobula.run.cache.CacheKey;
-import io.mobula.run.cache.KeyFacts;
 import io.mobula.run.log.HashInput;
+import io.mobula.run.log.KeyFacts;
 import io.mobula.run.log.StepCache;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,6 @@
-package io.mobula.run.cache;
+package io.mobula.run.log;
 
 import io.mobula.api.spi.SecretMask;
-import io.mobula.run.log.HashInput;
-import io.mobula.run.log.ShortText;
-import io.mobula.run.log.StepCache;
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +15,8 @@ import java.util.function.UnaryOperator;
 public final class KeyFacts {
     public static final String ASSETS = "one of its assets";
     public static final String LOCATIONS = "a location in the catalog";
-    static final String VALUES = "a value that it gets";
-    static final String ORDER = "the order of a set or a map";
+    public static final String VALUES = "a value that it gets";
+    public static final String ORDER = "the order of a set or a map";
     /** More facts of one kind share one fact. */
     static final int MAX_NAMED = 20;
 

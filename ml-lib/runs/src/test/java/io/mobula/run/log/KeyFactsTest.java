@@ -1,12 +1,8 @@
-package io.mobula.run.cache;
+package io.mobula.run.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.run.log.EventBatch;
-import io.mobula.run.log.RunEvent;
-import io.mobula.run.log.StepKind;
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import java.util.List;
