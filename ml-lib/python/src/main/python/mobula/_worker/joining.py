@@ -9,6 +9,7 @@ from mobula._errors import TargetError
 from mobula._protocol import connection
 from mobula._remote import variable_guard
 from mobula._snapshot.reader import refuse_old_cloudpickle
+from mobula._values import moved_paths
 from mobula._worker import processes
 
 
@@ -31,3 +32,7 @@ def join(python: str, program: str, namespace: str, named_variables: list[str]) 
     connection.active.program, connection.active.namespace = program, namespace
     processes.split_output()
     signal.signal(signal.SIGINT, signal.default_int_handler)
+
+
+def set_arguments(arguments: list[str]) -> None:
+    sys.argv[1:] = map(moved_paths.here, arguments)

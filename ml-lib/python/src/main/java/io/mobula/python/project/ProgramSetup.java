@@ -74,6 +74,11 @@ public record ProgramSetup(Map<String, String> texts) {
         return list("own").stream().map(Path::of).toList();
     }
 
+    /** The command line of stored work that does not have it among its encrypted settings. Otherwise empty. */
+    public List<String> arguments() {
+        return list("arguments");
+    }
+
     /** The time zone and the options of the interpreter, which need no consent. */
     Map<String, String> variables() {
         return entries("variable ", text -> text);

@@ -149,6 +149,9 @@ public record Program(
     @Override
     public void setUp(PythonWorker worker) throws InterruptedException {
         worker.call(Void.class, "mobula._worker.joining:join", python, id, namespace, List.copyOf(variables.keySet()));
+        List<String> arguments =
+                LiveProgram.find(id).map(live -> live.setup().arguments()).orElse(List.of());
+        if (!arguments.isEmpty()) worker.call(Void.class, "mobula._worker.joining:set_arguments", arguments);
     }
 
     @Override
