@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.PrivateFolder;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,7 +8,6 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,9 +40,7 @@ final class KeptVersions {
     /** The folder for drafts, which only the user can enter. The first call applies the limits. */
     synchronized Path drafts() throws IOException {
         if (!isCounted) trim(ofProgram);
-        Files.createDirectories(top.resolveSibling(""));
-        return Files.createDirectories(
-                top, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        return Files.createDirectories(PrivateFolder.ensure(top));
     }
 
     /** Moves the file into the folder with this name, and returns its new place. */
