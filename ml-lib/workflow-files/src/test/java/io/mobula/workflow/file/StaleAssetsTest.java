@@ -126,7 +126,7 @@ class StaleAssetsTest extends FileTests {
         refresh(Refresh.of("rows"));
         Files.createDirectory(folder.resolve("other"));
 
-        Printed moved = command(() -> mobula, "apply", write("other/w.yaml", file));
+        Printed moved = command(() -> mobula, "apply", write("other/w.yaml", file), "--take-over");
 
         assertContains(
                 "! the catalog moves asset rows from %s to %s, but not the data"
