@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -371,5 +372,63 @@ class CatalogTest {
     void aPatternForFoldersIsNotTakenForTheFilesBesideThem() {
         var refusal = assertThrows(IllegalArgumentException.class, () -> catalog.with("raw", AssetLocation.of("g/*/")));
         assertTrue(refusal.getMessage().contains("Add **"), refusal::getMessage);
+    }
+
+    private static Workflow<Void, String> failingWriter() {
+        return Workflow.define(
+                "half",
+                Void.class,
+                (w, _) -> w.task("half")
+                        .retry(Retry.none())
+                        .produces("text.half")
+                        .run(() -> {
+                            Files.writeString(Catalog.output("text.half").file(), "ha");
+                            if (RAN.add("half")) throw new IOException("the disk is full");
+                            return "";
+                        }));
+    }
+
+    @Test
+    void theFilesOfAFailedStepAreNoVersionUntilTheyAreAccepted() throws IOException {
+        Workflow<Void, String> reader = Workflow.define(
+                "reader",
+                Void.class,
+                (w, _) -> w.task("read")
+                        .reads("text.half")
+                        .produces("text.read")
+                        .run(() -> copy("text.half", "text.read")));
+        assertRefused(WorkflowException.class, () -> run(failingWriter()), "the disk is full");
+        assertRefused(WorkflowException.class, () -> run(reader), "may be half written");
+
+        write("out/half.txt", "whole");
+        assets.record(Asset.named("text.half"), _ -> {});
+        assertEquals("WHOLE", run(reader));
+
+        assertRefused(WorkflowException.class, () -> run(failingWriter()), "the disk is full");
+        assertRefused(WorkflowException.class, () -> run(reader), "may be half written");
+        assertEquals(List.of("text.half"), assets.observe());
+        assertRefused(WorkflowException.class, () -> run(reader), "may be half written");
+    }
+
+    @Test
+    void runsThatWriteOneLocationTakeTurns() throws IOException {
+        Workflow<Void, String> counting = Workflow.define(
+                "counting",
+                Void.class,
+                (w, _) -> w.task("count")
+                        .retry(Retry.none())
+                        .produces("text.count")
+                        .run(() -> {
+                            Path file = Catalog.output("text.count").file();
+                            String before = Files.exists(file) ? Files.readString(file) : "";
+                            for (int i = 0; i < 50; i++) Files.writeString(file, before + "x");
+                            return "";
+                        }));
+        List<Run<String>> runs = Stream.generate(() -> workflows.start(counting.catalog(catalog), null))
+                .limit(4)
+                .toList();
+
+        for (Run<String> run : runs) assertEquals("", run.result());
+        assertEquals("xxxx", Files.readString(folder.resolve("out/count.txt")));
     }
 }

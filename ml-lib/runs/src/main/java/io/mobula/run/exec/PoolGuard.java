@@ -76,7 +76,7 @@ final class PoolGuard {
      * Waits for a slot in the pool, and returns false after a cancel. A run that was paused while it waited gives its slot
      * to the next one.
      */
-    private static boolean acquire(Scope scope, Pools.Claim claim, AttemptId holder) {
+    static boolean acquire(Scope scope, Pools.Claim claim, AttemptId holder) {
         LiveRun run = scope.run;
         while (scope.await(run.unpaused()) && scope.await(run.acquire(claim, holder))) {
             if (run.unpaused().isDone()) return true;

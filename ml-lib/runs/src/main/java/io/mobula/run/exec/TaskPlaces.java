@@ -81,6 +81,7 @@ final class TaskPlaces {
         Located now = report.location().orElseThrow();
         Optional<StoredVersion> current = store().current(AssetAddress.of(asset, partition));
         Optional<Located> before = current.flatMap(made -> made.report().location());
+        if (!isUpdated(asset)) checkComplete(new Use(asset, partition.map(StoredPartition::key), ""), current, now);
         if (before.equals(Optional.of(now))) return;
         // A new version would lift the block, although the files may be the same.
         if (before.isEmpty() && current.flatMap(StoredVersion::blockingCheck).isPresent()) return;
@@ -92,6 +93,26 @@ final class TaskPlaces {
             throw changed(made.get(), now.path());
         }
         store().addSource(asset, partition, report, scope.run.now());
+    }
+
+    /** Throws if the files may be those of a write that has not succeeded. */
+    private void checkComplete(Use use, Optional<StoredVersion> current, Located now) {
+        Optional<Located> before = current.flatMap(made -> made.report().location());
+        boolean isMadeHere = current.flatMap(StoredVersion::producer).isPresent()
+                && before.filter(then -> then.path().equals(now.path())).isPresent();
+        if (isMadeHere) return; // the caller compares the files with that version
+        var writes = LocationWrites.of(scope, List.of(use));
+        Optional<Long> sinceMillis = writes.unfinishedSinceMillis();
+        if (sinceMillis.isEmpty()) return;
+        boolean isRecordedSince = current.filter(made -> made.recordedMillis() > sinceMillis.get())
+                .isPresent();
+        // Only `assets record` makes a version without files. A look at the files may have recorded half of them.
+        if (isRecordedSince && before.isEmpty()) writes.noteComplete();
+        else if (isRecordedSince
+                || before.filter(then -> then.contents().equals(now.contents())).isEmpty())
+            throw new IllegalArgumentException(
+                    "it reads asset '%s', whose files at %s may be half written: a step has begun to write them, and has not succeeded. Make the asset again, or accept the files with `mobula assets record %1$s`"
+                            .formatted(use.asset(), now.path()));
     }
 
     /** Checks an input that a step has made, also if it has no entry or only an earlier step passes it on. */
@@ -202,6 +223,10 @@ final class TaskPlaces {
             else uses.add(new Use(asset, Optional.empty(), version));
         });
         return uses;
+    }
+
+    LocationWrites writes() {
+        return LocationWrites.of(scope, scope.places.isEmpty() ? List.of() : produced());
     }
 
     List<Use> produced() {

@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A step whose body runs on a host, from its first attempt to its last. */
 public final class TaskStep {
@@ -189,7 +190,8 @@ public final class TaskStep {
             throw scope.fail(new Failure(scope.path(), Failure.Reason.THREW, missing.get()));
         }
         var task = new TaskStep(scope, identity.withRepeats(repeats), policy, code, recordedInputs);
-        StepHistory step = recorded.or(() -> preview.flatMap(task::previewHit)).orElseGet(task::firstAttempt);
+        StepHistory step = recorded.or(() -> preview.flatMap(task::previewHit))
+                .orElseGet(() -> task.inTurn(false, task::firstAttempt));
         while (!step.hasEnded()) step = step.isOpen() ? task.adopt(step) : task.retry(step);
         scope.earlierWork().addTask(scope, step);
         if (scope.producer.isInGraphWithReuse()) scope.run.assets.reads.add(step);
@@ -231,6 +233,16 @@ public final class TaskStep {
         return new RunEvent.Succeeded(scope.path(), value, true, run.now(), Optional.of(used));
     }
 
+    private StepHistory inTurn(boolean hasBegun, Supplier<StepHistory> attempt) {
+        LocationWrites writes = places.writes();
+        if (writes.locations().isEmpty()) return attempt.get();
+        return writes.inTurn(identity, hasBegun, () -> {
+            StepHistory step = attempt.get();
+            if (step.hasSucceeded()) writes.noteComplete();
+            return step;
+        });
+    }
+
     private StepHistory firstAttempt() {
         StepHistory step = scope.begin(scope.path(), identity);
         resolveInputs(step);
@@ -267,6 +279,11 @@ public final class TaskStep {
         CompletableFuture<Boolean> timer = run.services.timers().at(dueMillis);
         run.retryPauses.add(scope.path(), step.began().attempt(), timer);
         if (!scope.awaitTimer(timer) || !scope.await(run.unpaused())) throw scope.fail(Failure.cancelled(scope.path()));
+        return inTurn(false, () -> nextAttempt(step));
+    }
+
+    private StepHistory nextAttempt(StepHistory step) {
+        if (scope.cancellation.isCancelled()) throw scope.fail(Failure.cancelled(scope.path()));
         StepHistory next = step.after(new RunEvent.Began(
                 scope.path(),
                 identity,
@@ -289,6 +306,7 @@ public final class TaskStep {
 
     private StepHistory launch(StepHistory step) {
         if (!scope.join(run.writer.commit(step.began()))) throw new RunStopped();
+        places.writes().noteBegin();
         cache.takeWarnings().forEach(run.writer::append);
         String label = run.identity.workflow() + "/" + StepPaths.label(scope.path());
         Demand demand = run.hooks().demand(scope.path(), demandOnNode());
@@ -310,7 +328,8 @@ public final class TaskStep {
 
     private StepHistory adopt(StepHistory step) {
         var progress = new Progress(step);
-        return awaitEnd(step, progress, run.services.hosts().adopt(run.attempt(step), demandOnNode(), progress));
+        CompletableFuture<Result> pending = run.services.hosts().adopt(run.attempt(step), demandOnNode(), progress);
+        return inTurn(true, () -> awaitEnd(step, progress, pending));
     }
 
     private Demand demandOnNode() {
