@@ -138,12 +138,19 @@ abstract class ArtifactStoreContract {
             Assets assets = Assets.on(mobula);
             VersionedFolder main = assets.folder(Asset.named("notes"), store());
             main.commit("", change -> change.put("a", new byte[] {1}));
-            List<String> needed = locations();
+            List<String> needed = withoutMarks();
             main.createBranch("trial").commit("", change -> change.put("b", new byte[] {2}));
             main.deleteBranch("trial");
             assertEquals(0, assets.prune(Prune.of(store())).files());
             assertEquals(2, assets.prune(Prune.of(store()).grace(Duration.ZERO)).files());
-            assertEquals(Set.copyOf(needed), Set.copyOf(locations()));
+            assertEquals(Set.copyOf(needed), Set.copyOf(withoutMarks()));
         }
+    }
+
+    /** A later write may replace the mark of an earlier one. */
+    private List<String> withoutMarks() throws IOException {
+        return locations().stream()
+                .filter(location -> !location.contains("/folders/writes/"))
+                .toList();
     }
 }

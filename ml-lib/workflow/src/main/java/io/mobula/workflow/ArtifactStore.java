@@ -179,6 +179,15 @@ public abstract class ArtifactStore {
         }
     }
 
+    /** Like {@link #noteUser}, for a snapshot that may be new to the journal. */
+    final void noteWriter(RunStorage storage) {
+        try {
+            new StoreUsers(keys(), storage).noteWrite();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
+        }
+    }
+
     private <T> Artifact<T> save(String name, Optional<Class<T>> jsonType, Writer contents) throws IOException {
         StepPaths.checkName(name);
         Artifact<T> artifact;

@@ -234,7 +234,7 @@ public final class Assets {
         String address = AssetAddress.of(asset.name(), partition);
         var report = new AtomicReference<>(VersionReport.EMPTY.withVersion(StoredVersion.uniqueVersion()));
         details.accept(new AssetOutput(report::updateAndGet));
-        FolderSnapshot.storeOf(report.get()).ifPresent(files -> files.noteUser(client.storage()));
+        FolderSnapshot.storeOf(report.get()).ifPresent(files -> files.noteWriter(client.storage()));
         Optional<Duration> maxAge =
                 asset.statedAge().or(() -> store.current(address).flatMap(StoredVersion::maxAge));
         var made = new StoredVersion(

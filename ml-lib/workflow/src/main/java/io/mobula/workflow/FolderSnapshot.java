@@ -197,7 +197,7 @@ public final class FolderSnapshot {
     }
 
     void noteSaved(ArtifactTracker step) {
-        store.noteUser(step.values().storage());
+        store.noteWriter(step.values().storage());
         step.add(use(step.step(), step.values().save(this, toString())));
     }
 

@@ -79,7 +79,7 @@ public final class VersionedFolder {
         if (message.codePointCount(0, message.length()) > 500)
             throw new IllegalArgumentException("The message of a commit may have at most 500 characters");
         Edits edits = snapshot().edits(editor);
-        store.noteUser(client.storage());
+        store.noteWriter(client.storage());
         while (true) {
             Head head = head();
             FolderSnapshot before = snapshot(head);

@@ -318,4 +318,33 @@ class PruneTest {
         Instant written = Files.getLastModifiedTime(Path.of(made.location())).toInstant();
         assertTrue(written.isAfter(Instant.now().minus(Duration.ofDays(1))), written.toString());
     }
+
+    @Test
+    void stopsOnceACopyOfItsJournalHasWritten(@TempDir Path homes) throws IOException {
+        Path first = homes.resolve("first");
+        Path second = homes.resolve("second");
+        commitIn(first, "common");
+        try (var paths = Files.walk(first)) {
+            for (Path path : paths.toList()) Files.copy(path, second.resolve(first.relativize(path)));
+        }
+        age();
+        FolderSnapshot ofCopy = commitIn(second, "of the copy");
+        age();
+
+        try (Mobula original = Mobula.connect(ConnectOptions.embedded().withDirectory(first))) {
+            Assets own = Assets.on(original);
+            String refusal = assertThrows(WorkflowException.class, () -> own.prune(Prune.of(store)))
+                    .getMessage();
+            assertTrue(refusal.contains("a copy of this one") && isStored(ofCopy), refusal);
+            String copy = refusal.replaceFirst(".*--retire (\\w+).*", "$1");
+            assertEquals(1, own.prune(Prune.of(store).retire(copy)).snapshots());
+            assertEquals(0, own.prune(Prune.of(store)).snapshots());
+        }
+    }
+
+    private FolderSnapshot commitIn(Path home, String text) throws IOException {
+        try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(home))) {
+            return commit(Assets.on(other).folder(Asset.named("copied"), store), text);
+        }
+    }
 }

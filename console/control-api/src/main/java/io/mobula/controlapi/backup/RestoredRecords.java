@@ -18,7 +18,8 @@ import java.util.TreeSet;
 
 /**
  * Keeps a restored cluster from repeating what the saved one did after its backup: it skips the numbers that later runs
- * may have had, and pauses the triggers.
+ * may have had, and pauses the triggers. It also drops the ids of the journals, so that a prune spares the saved cluster's
+ * snapshots.
  */
 final class RestoredRecords {
     /** A round number, so that an id still shows how many runs came before. */
@@ -55,6 +56,7 @@ final class RestoredRecords {
         String name = stream.name().substring(project.length());
         if (name.startsWith(Streams.NUMBER.of()))
             skip(change, stream.name(), Counter.last(Header.of(stream, Counter.class)));
+        else if (name.equals(Streams.JOURNAL_ID)) change.delete(stream.name());
         else if (name.startsWith(Streams.WORKFLOW.of()))
             skip(change, project + Streams.NUMBER.of(Streams.lastPart(stream)), 0);
         else if (pausesTriggers

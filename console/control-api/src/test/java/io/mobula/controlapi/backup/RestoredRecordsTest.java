@@ -1,6 +1,7 @@
 package io.mobula.controlapi.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
@@ -16,7 +17,12 @@ import io.mobula.credential.Role;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.Triggers;
+import io.mobula.workflow.ArtifactStore;
+import io.mobula.workflow.Asset;
+import io.mobula.workflow.Assets;
+import io.mobula.workflow.Prune;
 import io.mobula.workflow.Workflow;
+import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -74,6 +80,23 @@ class RestoredRecordsTest {
         for (Journal.Stream stream : journal.listAll("")) {
             Transaction change = records.amend(stream);
             if (!change.parts().isEmpty()) journal.commit(change);
+        }
+    }
+
+    @Test
+    void aRestoredClusterDoesNotPruneTheStoreOfTheSavedOne(@TempDir Path folder, @TempDir Path data) throws Exception {
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
+            Assets assets = Assets.on(mobula);
+            ArtifactStore store = ArtifactStore.folder(data);
+            var _ = assets.folder(Asset.named("files"), store).commit("", change -> change.put("a", new byte[1]));
+
+            amend(mobula, new RestoredRecords(true));
+
+            String refusal = assertThrows(WorkflowException.class, () -> assets.prune(Prune.of(store)))
+                    .getMessage();
+            String saved = refusal.replaceFirst(".*--retire (\\w+).*", "$1");
+            assertEquals(0, assets.prune(Prune.of(store).retire(saved)).snapshots());
+            assertEquals(0, assets.prune(Prune.of(store)).snapshots());
         }
     }
 }

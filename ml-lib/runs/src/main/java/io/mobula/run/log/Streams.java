@@ -81,6 +81,9 @@ public enum Streams {
     /** For each setting: its value. */
     SETTING("setting/");
 
+    /** Has the name by which stores know this journal. */
+    public static final String JOURNAL_ID = SETTING.of("journal-id");
+
     private final String prefix;
 
     Streams(String prefix) {

@@ -21,7 +21,6 @@ import java.util.UUID;
 /** The marks that say which journals name snapshots of a store. A journal leaves its mark before it names one. */
 public record StoreUsers(StoreKeys store, RunStorage storage) {
     private static final String FOLDER = "folders/journals/";
-    private static final String ID = Streams.SETTING.of("journal-id");
 
     /** The name of a journal in the marks of all stores. */
     @StoredRecord(47)
@@ -36,12 +35,24 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
         store.put(key, (kind + " of user " + System.getProperty("user.name") + ", since " + now).getBytes(UTF_8));
     }
 
+    /** Like {@link #addOwn}, and also shows the write to the copies of this journal. */
+    public void noteWrite() throws IOException {
+        addOwn();
+        marksOf(ownId().orElseThrow()).advance();
+    }
+
+    private WriteMarks marksOf(String id) {
+        return new WriteMarks(store, RecordJournal.of(storage), id);
+    }
+
     /** Throws {@code STORE_NOT_PRUNED} unless this journal is the only one that uses the store, besides those given. */
     void checkAlone(Set<String> retired) throws IOException {
         var marked = new TreeSet<String>();
         for (ArtifactStore.StoredKey mark : store.list(FOLDER))
             marked.add(mark.key().substring(FOLDER.length()));
-        Optional<PruneRefusal> refused = PruneRefusal.of(new PruneRefusal.Users(marked, ownId(), retired));
+        Optional<String> own = ownId();
+        if (own.isPresent()) marked.addAll(marksOf(own.get()).ofCopies());
+        Optional<PruneRefusal> refused = PruneRefusal.of(new PruneRefusal.Users(marked, own, retired));
         if (refused.isPresent()) throw refusal(explain(refused.get()));
     }
 
@@ -58,25 +69,34 @@ public record StoreUsers(StoreKeys store, RunStorage storage) {
     }
 
     void remove(Set<String> retired) throws IOException {
+        if (retired.isEmpty()) return;
+        addOwn(); // a restored journal names snapshots before its first write
+        WriteMarks own = marksOf(ownId().orElseThrow());
         for (String id : retired) {
+            own.remove(id);
+            marksOf(id).removeAll();
             var _ = store.deleteIfOlder(FOLDER + id, Instant.MAX);
         }
     }
 
     private String describe(String id) throws IOException {
+        if (store.size(FOLDER + id).isEmpty()) return "a copy of this one, or its original";
         try (InputStream mark = store.get(FOLDER + id).orElseGet(InputStream::nullInputStream)) {
             return new String(mark.readNBytes(200), UTF_8);
         }
     }
 
     private Optional<String> ownId() {
-        return RecordJournal.of(storage).header(ID, JournalId.class).value().map(JournalId::id);
+        return RecordJournal.of(storage)
+                .header(Streams.JOURNAL_ID, JournalId.class)
+                .value()
+                .map(JournalId::id);
     }
 
     private String createId() {
         var fresh = new JournalId(UUID.randomUUID().toString().replace("-", ""));
         return RecordJournal.of(storage)
-                .update(ID, JournalId.class, known -> Optional.of(known.orElse(fresh)))
+                .update(Streams.JOURNAL_ID, JournalId.class, known -> Optional.of(known.orElse(fresh)))
                 .orElseThrow()
                 .id();
     }
