@@ -28,6 +28,8 @@ _OWN_MODULES = ("mobula", "__main__", "__mp_main__")
 
 _used: set[tuple[str, str]] = set()
 """The paths of the present call, each with its use: read, written, appended or listed."""
+_stamps: dict[str, tuple[int, int] | None] = {}
+"""The size and the time that each file had when the present call first read it."""
 _is_hooked = False
 
 
@@ -39,6 +41,7 @@ def begin(arguments: object) -> None:
     """Call it before the step's code is imported."""
     global _is_hooked
     _used.clear()
+    _stamps.clear()
     if not _is_hooked:
         _is_hooked = True
         sys.addaudithook(_note)
@@ -70,6 +73,16 @@ def _note(event: str, arguments: tuple[Any, ...]) -> None:
         _used.add((path, "appended" if flags & os.O_APPEND else "written"))
     if not flags & (os.O_WRONLY | os.O_TRUNC):
         _used.add((path, "read"))
+        if path not in _stamps:
+            _stamps[path] = _stamp(path)
+
+
+def _stamp(path: str) -> tuple[int, int] | None:
+    try:
+        facts = os.stat(path)
+    except (OSError, ValueError):
+        return None
+    return facts.st_size, facts.st_mtime_ns
 
 
 def report() -> dict[str, list[str]]:
@@ -84,7 +97,9 @@ def report() -> dict[str, list[str]]:
         is_log = (path, "written") not in used
         if is_data and path.isprintable() and (use != "read" or is_input) and (use != "appended" or is_log):
             found[use].append(path)
-    return {"tops": tops, "modules": modules, "packages": packages, **found}
+    stamps = [(_stamps.get(path), _stamp(path), path) for path in found["read"]]
+    edited = [path for before, after, path in stamps if before and after and before != after]
+    return {"tops": tops, "modules": modules, "packages": packages, "edited": edited, **found}
 
 
 @functools.lru_cache(maxsize=1)

@@ -19,6 +19,9 @@ public interface ProjectWatch extends AutoCloseable {
 
     Use soFar();
 
+    /** The files that existed at the beginning, were read, and then written or replaced. */
+    Set<Path> edited();
+
     @Override
     void close();
 }

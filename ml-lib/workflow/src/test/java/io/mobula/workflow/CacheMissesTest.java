@@ -13,6 +13,7 @@ import io.mobula.run.record.RecordJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reasons that the steps of a run give for a miss of their cache. */
@@ -134,5 +137,48 @@ class CacheMissesTest {
                 new Transaction().delete(journal.listAll(steps).getFirst().name()));
         assertReasons(scaled(5, DAY, 1), HIT);
         assertEquals(List.of(), journal.listAll(steps));
+    }
+
+    /** Plays the person who edits the input once, after the step has read it. */
+    private static String readAndEdit(Path file, boolean replaces) throws IOException {
+        String text = Files.readString(file);
+        if (!text.equals("old")) return text;
+        Path written = Files.writeString(replaces ? file.resolveSibling("draft") : file, "newer");
+        Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+        return text;
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anInputThatIsEditedDuringTheStepGivesNoHit() throws IOException {
+        for (boolean replaces : List.of(false, true))
+            for (boolean namesFolder : List.of(false, true)) {
+                Path file = Files.writeString(
+                        Files.createTempDirectory(folder, "data").resolve("in.txt"), "old");
+                String named = (namesFolder ? file.resolveSibling("") : file).toString();
+                Workflow<Void, String> reading = Workflow.durable(
+                        "job",
+                        (w, _) -> w.task("read")
+                                .cache(DAY)
+                                .run(() -> readAndEdit(
+                                        namesFolder ? Path.of(named, "in.txt") : Path.of(named), replaces)));
+
+                assertEquals("old", Workflows.on(mobula).start(reading, null).result());
+                assertReasons(reading, "the file " + file + " has changed while the step ran");
+                assertReasons(reading, HIT);
+            }
+    }
+
+    @Test
+    void aStepThatOverwritesItsOldOutputAndReadsItBackIsCached() throws IOException {
+        String out =
+                Files.writeString(folder.resolve("out.json"), "from earlier").toString();
+        Workflow<Void, String> writing = Workflow.durable(
+                "job",
+                (w, _) ->
+                        w.task("write").cache(DAY).run(() -> Files.readString(Files.writeString(Path.of(out), "new"))));
+
+        assertReasons(writing, FIRST);
+        assertReasons(writing, HIT);
     }
 }

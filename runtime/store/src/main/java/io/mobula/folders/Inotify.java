@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
+import io.mobula.system.Threads;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -13,6 +14,8 @@ import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -30,12 +33,14 @@ final class Inotify implements AutoCloseable {
     static final int OF_FOLDER = 0x4000_0000;
 
     static final int CLOSED = 0x8;
+    static final int CLOSED_UNCHANGED = 0x10;
     static final int MOVED_AWAY = 0x40;
     static final int MOVED = 0xC0;
     static final int DELETED = 0x200;
 
     private static final int NON_BLOCKING_AND_NOT_INHERITED = 0x800 | 0x8_0000;
     private static final short READABLE = 1;
+    private static final long DRAIN_EVERY_NANOS = 20_000_000;
     private static final int HEAD_BYTES = 16;
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -95,9 +100,17 @@ final class Inotify implements AutoCloseable {
         return watch(path, OPENED);
     }
 
-    /** Like {@link #watchOpens}, and also for the files that are made, moved, or closed after writing. */
+    /** Like {@link #watchOpens}, and also for the files that are made, moved or closed. */
     OptionalInt watchUse(Path path) {
-        return watch(path, OPENED | CLOSED | MOVED | CREATED);
+        return watch(path, OPENED | CLOSED | CLOSED_UNCHANGED | MOVED | CREATED);
+    }
+
+    /** Calls the action every few milliseconds until it returns false, so that a busy step does not fill a queue. */
+    static void keepDraining(BooleanSupplier action) {
+        Threads.virtual("mobula-file-events").start(() -> {
+            do LockSupport.parkNanos(DRAIN_EVERY_NANOS);
+            while (action.getAsBoolean());
+        });
     }
 
     void forget(int watch) {

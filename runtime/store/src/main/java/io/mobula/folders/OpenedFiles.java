@@ -18,14 +18,18 @@ import java.util.Set;
  * <p>Thread safety: any thread.
  */
 public final class OpenedFiles implements ReadWatch {
+    private static final int MAX_FILES = 100_000;
+
     /** The folder that each watcher has at a watch of the kernel. It guards all state. */
     private static final Map<Integer, Map<OpenedFiles, Path>> WATCHERS = new HashMap<>();
 
     private static Optional<Inotify> shared = Optional.empty();
+    private static boolean isDraining;
 
     private final Inotify kernel;
     private final Set<Integer> watches = new HashSet<>();
     private final Set<Path> opened = new HashSet<>();
+    private ReadOrder order = new ReadOrder();
     private boolean hasLostEvents;
 
     private OpenedFiles(Inotify kernel) {
@@ -58,9 +62,11 @@ public final class OpenedFiles implements ReadWatch {
     }
 
     private Optional<ReadWatch> begin(Collection<Path> folders) {
-        drain();
+        drain(kernel);
+        if (!isDraining) Inotify.keepDraining(OpenedFiles::drainIfUsed);
+        isDraining = true;
         for (Path folder : folders) {
-            OptionalInt watch = kernel.watchOpens(folder);
+            OptionalInt watch = kernel.watchUse(folder);
             if (watch.isPresent()) {
                 watches.add(watch.getAsInt());
                 WATCHERS.computeIfAbsent(watch.getAsInt(), _ -> new HashMap<>()).put(this, folder);
@@ -72,20 +78,58 @@ public final class OpenedFiles implements ReadWatch {
         return Optional.of(this);
     }
 
-    private void drain() {
+    private static boolean drainIfUsed() {
+        synchronized (WATCHERS) {
+            isDraining = !WATCHERS.isEmpty();
+            if (isDraining) shared.ifPresent(OpenedFiles::drain);
+            return isDraining;
+        }
+    }
+
+    private static void drain(Inotify kernel) {
         kernel.drain(event -> {
             if (event.is(Inotify.OVERFLOW))
                 WATCHERS.values().forEach(all -> all.keySet().forEach(watcher -> watcher.hasLostEvents = true));
-            if (event.is(Inotify.OPENED))
-                WATCHERS.getOrDefault(event.watch(), Map.of())
-                        .forEach((watcher, folder) -> watcher.opened.add(folder.resolve(event.name())));
+            WATCHERS.getOrDefault(event.watch(), Map.of())
+                    .forEach((watcher, folder) -> watcher.note(folder.resolve(event.name()), event));
         });
+    }
+
+    private void note(Path file, Inotify.Event event) {
+        if (opened.size() >= MAX_FILES) hasLostEvents = true;
+        if (hasLostEvents) return;
+        if (event.is(Inotify.OPENED)) opened.add(file);
+        if (opened.contains(file) || !event.is(Inotify.CLOSED_UNCHANGED)) order.note(file, event);
+    }
+
+    @Override
+    public Set<Path> edited() {
+        synchronized (WATCHERS) {
+            drain(kernel);
+            return order.edited();
+        }
+    }
+
+    @Override
+    public void forgetOrder() {
+        synchronized (WATCHERS) {
+            drain(kernel);
+            order = new ReadOrder();
+        }
+    }
+
+    @Override
+    public Set<Path> readFirst() {
+        synchronized (WATCHERS) {
+            drain(kernel);
+            return order.readFirst();
+        }
     }
 
     @Override
     public Optional<Set<Path>> opened() {
         synchronized (WATCHERS) {
-            drain();
+            drain(kernel);
             return hasLostEvents ? Optional.empty() : Optional.of(Set.copyOf(opened));
         }
     }

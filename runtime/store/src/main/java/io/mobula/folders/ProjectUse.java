@@ -25,9 +25,12 @@ public final class ProjectUse implements ProjectWatch {
     /** The working folder when the project was looked for. An executor has another one for each program. */
     private static Path workingFolder = Path.of("");
 
+    private static boolean isDraining;
+
     private final long beginMillis = System.currentTimeMillis();
     private final Set<Path> opened = new HashSet<>();
     private final Set<Path> written = new HashSet<>();
+    private final ReadOrder order = new ReadOrder();
     private boolean isComplete = true;
 
     private ProjectUse() {}
@@ -56,6 +59,8 @@ public final class ProjectUse implements ProjectWatch {
         if (project.isEmpty()) return Optional.empty();
         var use = new ProjectUse();
         OPEN.add(use);
+        if (!isDraining) Inotify.keepDraining(ProjectUse::drainIfUsed);
+        isDraining = true;
         return Optional.of(use);
     }
 
@@ -67,14 +72,32 @@ public final class ProjectUse implements ProjectWatch {
 
     private static void drain() {
         project.ifPresent(watched -> {
-            watched.drain((file, isWritten) -> OPEN.forEach(use -> use.note(file, isWritten)));
+            watched.drain((file, event) -> OPEN.forEach(use -> use.note(file, event)));
             if (!watched.isComplete()) OPEN.forEach(use -> use.isComplete = false);
         });
     }
 
-    private void note(Path file, boolean isWritten) {
+    private static synchronized boolean drainIfUsed() {
+        isDraining = !OPEN.isEmpty();
+        if (isDraining) drain();
+        return isDraining;
+    }
+
+    private void note(Path file, Inotify.Event event) {
         if (opened.size() + written.size() >= MAX_FILES) isComplete = false;
-        else (isWritten ? written : opened).add(file);
+        else {
+            order.note(file, event);
+            if (event.is(Inotify.OPENED)) opened.add(file);
+            else if (!event.is(Inotify.CLOSED_UNCHANGED)) written.add(file);
+        }
+    }
+
+    @Override
+    public Set<Path> edited() {
+        synchronized (ProjectUse.class) {
+            drain();
+            return order.edited();
+        }
     }
 
     @Override

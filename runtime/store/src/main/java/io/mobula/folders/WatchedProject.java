@@ -21,7 +21,7 @@ final class WatchedProject implements AutoCloseable {
     private static final int MAX_FOLDERS = 5_000;
 
     interface Listener {
-        void used(Path file, boolean isWritten);
+        void used(Path file, Inotify.Event event);
     }
 
     private record Folder(Path path, Selection selection) {}
@@ -73,11 +73,11 @@ final class WatchedProject implements AutoCloseable {
             Folder folder = folders.get(event.watch());
             if (folder == null || event.name().isEmpty()) return;
             Path path = folder.path.resolve(event.name());
-            boolean isWritten = !event.is(Inotify.OPENED);
+            boolean isWritten = !event.is(Inotify.OPENED | Inotify.CLOSED_UNCHANGED);
             if (event.is(Inotify.OF_FOLDER)) {
                 if (isWritten) add(path, folder.selection);
             } else if (folder.selection.choose(path, FileKind.FILE) == Selection.Choice.SEND)
-                listener.used(path, isWritten);
+                listener.used(path, event);
         });
         watchNewFolders();
     }

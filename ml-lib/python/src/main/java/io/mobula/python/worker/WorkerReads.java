@@ -43,6 +43,7 @@ public final class WorkerReads {
      * @param tops the places at which the worker sees its project
      * @param read the files that Python has opened for reading. Native code opens others
      * @param listed the folders that Python has listed, other than for an import
+     * @param edited the files that have changed since Python first read them
      */
     record Report(
             List<String> tops,
@@ -51,7 +52,8 @@ public final class WorkerReads {
             Set<String> read,
             Set<String> written,
             Set<String> appended,
-            List<String> listed) {}
+            List<String> listed,
+            Set<String> edited) {}
 
     private static final int MAX_KEPT_FILES = 200;
 
@@ -189,12 +191,14 @@ public final class WorkerReads {
             if (!report.read.contains(file)) inProject.apply(file).ifPresent(read::remove);
             tracker.noteLog(file);
         }
-        addOtherFiles(report.read.stream()
+        List<String> others = report.read.stream()
                 .filter(file -> !isInScratch(file)
                         && inProject.apply(file).isEmpty()
                         && !report.written.contains(file)
                         && !report.appended.contains(file))
-                .toList());
+                .toList();
+        addOtherFiles(others);
+        others.stream().filter(report.edited::contains).forEach(tracker::noteEdited);
         var paths = new TreeSet<>(read);
         for (String module : report.modules) {
             Optional<String> path = inProject.apply(module);

@@ -36,13 +36,15 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
     }
 
     /** Empty if the folder has too many files. */
-    static Optional<NamedPath> begin(Path path, RunStorage storage, Counts counts) throws IOException {
+    static Optional<NamedPath> begin(Path path, RunStorage storage, Counts counts, ReadTracker.Need need)
+            throws IOException {
         FileTree tree = FileTree.named(path).orElse(null);
         if (tree == null) return Optional.empty();
         var folders = new ArrayList<Path>();
         for (Path folder : tree.folders()) folders.addAll(List.of(folder, folder.resolve(FileTree.COMPILED)));
         if (counts == Counts.OPENED_FILES && Files.isRegularFile(path))
             folders.add(path.toRealPath().resolveSibling(""));
+        else if (need == ReadTracker.Need.ALL && Files.isRegularFile(path)) folders.add(path.toRealPath());
         Optional<ReadWatch> watch = folders.isEmpty() ? Optional.empty() : ReadTracker.watch(storage, folders);
         return Optional.of(new NamedPath(path, tree, watch, counts));
     }
@@ -94,6 +96,24 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         after.files().keySet().stream().limit(MAX_SINGLE_FILES).forEach(file -> reads.add(written(file)));
         boolean isShared = FileDigests.isDatabase(path) && Files.exists(path);
         return new StepReads(reads, isShared ? List.of("the database " + path + ", which it also writes") : List.of());
+    }
+
+    /** The files that existed, were read, and have changed since. A database is read by each step that writes it. */
+    List<Path> edited() throws IOException {
+        if (watch.isEmpty() || counts == Counts.OPENED_CODE) return List.of();
+        Set<Path> suspects = new HashSet<>(watch.get().edited());
+        if (!before.isFolder()) suspects.addAll(watch.get().readFirst());
+        boolean hasLostEvents = watch.get().opened().isEmpty();
+        if (suspects.isEmpty() && !hasLostEvents) return List.of();
+        FileTree after = FileTree.named(path).orElse(before);
+        var files = new ArrayList<Path>();
+        for (Path file : before.files().keySet())
+            if (after.files().containsKey(file)
+                    && !isUnchanged(file, after)
+                    && !FileDigests.isDatabase(file)
+                    && (hasLostEvents || suspects.contains(before.isFolder() ? file : file.toRealPath())))
+                files.add(file);
+        return files;
     }
 
     private StepReads ofOpened(FileTree after, Optional<Set<Path>> opened) {

@@ -41,10 +41,7 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
      */
     StepReads soFar(Predicate<Path> isNamed) {
         ProjectWatch.Use use = watch.soFar();
-        Predicate<Path> mayCount =
-                file -> !NO_DATA.matcher(String.valueOf(file.getFileName())).matches()
-                        && !isNamed.test(file)
-                        && Files.isRegularFile(file);
+        Predicate<Path> mayCount = file -> isData(file) && !isNamed.test(file);
         var reads = new ArrayList<Read>();
         for (Path file : use.read().stream().sorted().toList())
             if (mayBeReadByWork(file) && mayCount.test(file))
@@ -53,6 +50,20 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
             if ((paths.mentions(file) || (isLong && paths.namesOtherOfType(file))) && mayCount.test(file))
                 reads.add(NamedPath.written(relative(file)));
         return new StepReads(reads, use.isComplete() ? List.of() : List.of("some of the files in its large project"));
+    }
+
+    /** The files that the work may have read, and that have changed since. */
+    List<Path> edited(Predicate<Path> isNamed) {
+        return watch.edited().stream()
+                .filter(file ->
+                        mayBeReadByWork(file) && isData(file) && !isNamed.test(file) && !FileDigests.isDatabase(file))
+                .sorted()
+                .map(ProjectReads::relative)
+                .toList();
+    }
+
+    private static boolean isData(Path file) {
+        return !NO_DATA.matcher(String.valueOf(file.getFileName())).matches() && Files.isRegularFile(file);
     }
 
     /** A step may count the files of the steps beside it, which only costs a needless run. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Tells which of the {@link StepReads} have changed. It looks at each path once, so make a new one to see changes.
@@ -22,6 +23,9 @@ import java.util.UUID;
  * <p>Thread safety: one thread.
  */
 public final class ReadCheck {
+    /** The digest of a file that has changed after the step read it. No contents have it, so the step runs again. */
+    static final String EDITED = "edited";
+
     private final FileDigests digests;
     private final Map<Read, String> known = new HashMap<>();
 
@@ -48,8 +52,19 @@ public final class ReadCheck {
                 List.of());
     }
 
-    /** One phrase for each read that would differ for a step of this process. */
+    /**
+     * One phrase for each read that would differ for a step of this process. The outputs are hashed only if nothing else
+     * differs: to a running step that watches their folder, they would look like inputs.
+     */
     public List<String> changes(List<Read> reads, ProjectDigests project) {
+        Map<Boolean, List<Read>> byIsOutput = reads.stream()
+                .collect(Collectors.partitioningBy(
+                        read -> read.kind() == Kind.WRITTEN && !read.digest().equals(EDITED)));
+        List<String> ofInputs = phrases(byIsOutput.getOrDefault(false, List.of()), project);
+        return ofInputs.isEmpty() ? phrases(byIsOutput.getOrDefault(true, List.of()), project) : ofInputs;
+    }
+
+    private List<String> phrases(List<Read> reads, ProjectDigests project) {
         return reads.stream()
                 .flatMap(read -> phrase(
                         read,
@@ -90,6 +105,7 @@ public final class ReadCheck {
     public static Optional<String> phrase(Read read, String digest) {
         if (digest.equals(read.digest())) return Optional.empty();
         String path = read.path();
+        if (read.digest().equals(EDITED)) return Optional.of("the file " + path + " has changed while the step ran");
         String change = digest.isEmpty() ? " is gone" : read.digest().isEmpty() ? " is new" : " has changed";
         return Optional.of(
                 switch (read.kind()) {

@@ -73,6 +73,7 @@ public final class ReadTracker implements AutoCloseable {
     private final Set<Path> mayBeCreated = new LinkedHashSet<>();
     private final Set<Read> given = new LinkedHashSet<>();
     private final Set<String> unseen = new LinkedHashSet<>();
+    private final Set<Path> edited = new LinkedHashSet<>();
     private final Set<String> logs = new HashSet<>();
     private Optional<ProjectReads> project = Optional.empty();
     private int texts;
@@ -120,11 +121,19 @@ public final class ReadTracker implements AutoCloseable {
     public void nameInCommand(String word) {
         nameInCode(word);
         for (Path path : PathTexts.inCode(word))
-            if (mayBeStored(path))
+            if (mayBeStored(path)) {
                 PathTexts.script(path).ifPresent(code -> {
                     nameInCode(code);
                     name(path.resolveSibling(""), Counts.OPENED_CODE);
                 });
+                forgetOwnRead(path);
+            }
+    }
+
+    /** The file may be an output, and must not look like an input. */
+    private synchronized void forgetOwnRead(Path path) {
+        NamedPath one = named.get(path);
+        if (one != null && !one.before().isFolder()) one.watch().ifPresent(ReadWatch::forgetOrder);
     }
 
     /** Notes the databases and services that the text mentions. */
@@ -140,6 +149,8 @@ public final class ReadTracker implements AutoCloseable {
 
     /** Names the paths in the texts of Java work, and watches its project. Call it once, after {@link #nameInValue}. */
     public synchronized void nameInJava(JavaPaths paths, Predicate<Path> isSkipped) {
+        // The search for paths has read small files that the values name, and they may be outputs.
+        if (need == Need.ALL) named.values().forEach(one -> one.watch().ifPresent(ReadWatch::forgetOrder));
         // The program of long work has counted the paths that the code reads. A needless input would stop it.
         boolean isLong = need == Need.OF_LONG_WORK;
         if (!isLong) paths.read().forEach(this::name);
@@ -182,6 +193,11 @@ public final class ReadTracker implements AutoCloseable {
             if (named.containsKey(outer)) return false;
         path.ifPresent(_ -> given.add(Read.of(Kind.CONTENTS, file, "")));
         return path.isPresent();
+    }
+
+    /** Notes an input that has changed since the body read it. */
+    public synchronized void noteEdited(String file) {
+        PathTexts.parse(file).filter(ReadTracker::mayBeStored).ifPresent(edited::add);
     }
 
     private synchronized void noteReturned(Path path) {
@@ -237,7 +253,7 @@ public final class ReadTracker implements AutoCloseable {
         try {
             if (named.size() == FileTree.MAX_NAMED_ENTRIES) unseen.add(TOO_MANY);
             else
-                NamedPath.begin(path, values.storage(), counts)
+                NamedPath.begin(path, values.storage(), counts, need)
                         .ifPresentOrElse(
                                 begun -> named.put(path, begun),
                                 () -> unseen.addAll(counts == Counts.OPENED_CODE ? List.of() : tooLarge(path)));
@@ -271,7 +287,7 @@ public final class ReadTracker implements AutoCloseable {
             } catch (IOException unreadable) {
                 unseen.add(unreadable(one.path()));
             }
-        project.map(this::ofProject).ifPresent(its -> {
+        project.map(watched -> watched.soFar(isNamed())).ifPresent(its -> {
             found.addAll(its.reads());
             unseen.addAll(its.unseen());
         });
@@ -281,11 +297,16 @@ public final class ReadTracker implements AutoCloseable {
         if (partition.isEmpty()) joinNeighbours(found);
         if (found.stream().filter(Read::isInput).count() > MAX_READS) unseen.add(TOO_MANY);
         var reads = new ArrayList<Read>();
-        found.stream()
+        List<Read> kept = found.stream()
                 .sorted(Comparator.comparing(read -> !read.isInput()))
                 .limit(MAX_READS)
                 .map(read -> need == Need.OF_LONG_WORK ? ofLongWork(read) : read)
-                .forEach(read -> withDigest(read).ifPresent(reads::add));
+                .toList();
+        for (Read read : kept) if (read.isInput()) withDigest(read).ifPresent(reads::add);
+        // This order notices an edit during the hashing of an input, and does not take that of an output for a read.
+        if (need == Need.ALL)
+            firstEdited().ifPresent(file -> reads.add(NamedPath.written(file).withDigest(ReadCheck.EDITED)));
+        for (Read read : kept) if (!read.isInput()) withDigest(read).ifPresent(reads::add);
         return new StepReads(reads, List.copyOf(unseen));
     }
 
@@ -297,12 +318,24 @@ public final class ReadTracker implements AutoCloseable {
                 : typed;
     }
 
-    private StepReads ofProject(ProjectReads watched) {
+    private Optional<Path> firstEdited() {
+        for (NamedPath one : named.values())
+            try {
+                edited.addAll(one.edited());
+            } catch (IOException unreadable) {
+                unseen.add(unreadable(one.path()));
+            }
+        project.ifPresent(watched -> edited.addAll(watched.edited(isNamed())));
+        return edited.stream().findFirst();
+    }
+
+    /** Takes a file of the project, and says whether it is left to the rules for named paths. */
+    private Predicate<Path> isNamed() {
         Set<Path> places = named.keySet().stream()
                 .map(path -> path.toAbsolutePath().normalize())
                 .collect(Collectors.toSet());
-        return watched.soFar(file -> !mayBeStored(file)
-                || Stream.iterate(file, Objects::nonNull, Path::getParent).anyMatch(places::contains));
+        return file -> !mayBeStored(file)
+                || Stream.iterate(file, Objects::nonNull, Path::getParent).anyMatch(places::contains);
     }
 
     /** Replaces many files of one type in one folder by all files of that type there. */
