@@ -157,4 +157,21 @@ class JavaFilesTest {
                             return stamped(Path.of("target/java-files/logged.txt"));
                         })));
     }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileOfTheProjectThatIsEditedDuringTheStepGivesNoHit() throws IOException {
+        Files.writeString(FOLDER.resolve("e.dat"), "old");
+        Workflow<Void, String> editing = Workflow.durable(
+                "w",
+                (w, _) -> w.task("read").cache(DAY).run(() -> {
+                    Path file = Path.of(REVERSED.apply("tad.e/selif-avaj/tegrat"));
+                    String text = Files.readString(file);
+                    if (text.equals("old")) Files.writeString(file, "new");
+                    return text;
+                }));
+
+        assertEquals("old", Workflows.on(mobula).start(editing, null).result());
+        assertEquals("new", Workflows.on(mobula).start(editing, null).result());
+    }
 }
