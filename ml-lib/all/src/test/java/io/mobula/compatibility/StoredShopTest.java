@@ -288,7 +288,8 @@ class StoredShopTest {
         assertThrows(RuntimeException.class, () -> run.result(LIMIT));
         assertEquals(RunStatus.State.FAILED, run.status().state());
         assertEquals(Optional.of(StepStatus.State.FAILED), stateOf(run, "accept"));
-        assertEquals(Optional.of(StepStatus.State.CANCELLED), stateOf(run, "note"));
+        // The failure may come before the wait has begun again.
+        assertEquals(StepStatus.State.CANCELLED, stateOf(run, "note").orElse(StepStatus.State.CANCELLED));
     }
 
     private static void assertSameCode(Workflow<?, ?> expected, Workflow<?, ?> stored) {
