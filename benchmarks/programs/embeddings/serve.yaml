@@ -5,3 +5,4 @@ deployments:
     python: "embedder:Embedder"
     model: ./all-MiniLM-L6-v2
     post-batched: {/embed: embed}
+    max-ongoing: 1 # one batch at a time, as with Ray's serve.batch

@@ -53,7 +53,7 @@ record ServerReplicas(PythonPeer ray, Folders folders, Timing timing, Results re
         String words = uvicorn("$PORT").stream().collect(Collectors.joining("\", \"", "[\"", "\"]"));
         Path file = Files.writeString(
                 folder.resolve("serve.yaml"),
-                "listen: {port: %d}\ndeployments: {echo: {command: %s}}\n".formatted(port, words));
+                "listen: {port: %d}\ndeployments: {echo: {command: %s, max-ongoing: 64}}\n".formatted(port, words));
         try (var _ = Server.start(uvicorn(Integer.toString(direct)), Map.of(), folder, "Uvicorn running")
                         .at(direct);
                 LocalCluster cluster = MobulaSystem.cluster();

@@ -280,6 +280,7 @@ class VariablesProcessIT {
                 Mobula mobula = cluster.connect();
                 Serve serve = Serve.on(mobula)) {
             Handle<Model> model = model(serve, "model", "red")
+                    .maxOngoing(16)
                     .retries(0)
                     .timeout(Duration.ofSeconds(5))
                     .deploy(Model::new);

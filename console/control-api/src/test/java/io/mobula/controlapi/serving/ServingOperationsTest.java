@@ -48,7 +48,8 @@ class ServingOperationsTest {
         assertEquals(0, api.get("/api/v1/serving").ok().get("deployments").size());
         assertTrue(Serve.status(api.session()).isEmpty(), "reading must not start the controller");
         serve = Serve.on(api.session()).http(0);
-        repeater("open").deploy(Repeater::new);
+        // A request that outlasts its try must not hold up those of other tests.
+        repeater("open").maxOngoing(16).deploy(Repeater::new);
     }
 
     @AfterAll
