@@ -1,6 +1,5 @@
 package io.mobula.python.serve;
 
-import static io.mobula.serve.ErrorLog.assertOnlyLogged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -83,6 +82,10 @@ class PythonReplicaTest extends ServingFixture {
 
     private Deployment<PythonModel> named(String name) {
         return serve.deployment(name, PythonModel.class);
+    }
+
+    void assertOnlyLogged(String text, String answer) {
+        ErrorLog.assertOnlyLogged(text, answer);
     }
 
     private static String plain(String answer) {
