@@ -107,7 +107,7 @@ final class Catalog {
 
     /** The checks of every run of CI. */
     List<Check> fixed(Changes changes) throws IOException {
-        return join(usualOfCi(), linters.of(changes), parts(Set.of(Part.UPGRADE)), clients(List.of("alerts")));
+        return join(usualOfCi(), linters.of(changes), clients(List.of("alerts")));
     }
 
     /** The slow checks that one run of CI adds to those. */
@@ -116,7 +116,7 @@ final class Catalog {
                 .toEpochDay();
         return new SlowShare(times, SlowShare.OF_CI)
                 .choose(
-                        slow(check -> !check.parts().contains(Part.UPGRADE)),
+                        slow(),
                         check -> changes.touch(subjectOf(check.module()))
                                 && !check.parts().contains(Part.LINT),
                         day);

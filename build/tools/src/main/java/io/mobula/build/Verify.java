@@ -21,7 +21,7 @@ final class Verify {
               --unit       The unit tests, also those of the architecture and of stored data. This is the default.
               --changed    The linters for the changed files, the tests of their modules, and the tests that name such a file.
               --affected   Like --changed, with all tests of the modules that use a changed module.
-              --ci         All tests but the slow ones, the linters for the changed files, the upgrades, and a share of the
+              --ci         All tests but the slow ones, the linters for the changed files, and a share of the
                            slow tests. A test that lacks a program fails. .ci/run installs the programs, and runs this.
                            The Python package is tested with the oldest and the newest Python, and not with the machine's.
               --full       All tests but the slow ones, and the linters for all files outside examples/models.
