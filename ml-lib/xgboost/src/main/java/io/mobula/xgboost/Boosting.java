@@ -3,6 +3,7 @@ package io.mobula.xgboost;
 import io.mobula.api.resource.Resources;
 import io.mobula.train.MemoryBudget;
 import io.mobula.train.Worker;
+import io.mobula.train.collective.Collective;
 import io.mobula.train.feature.EncodedData;
 import io.mobula.tune.Trial;
 import io.mobula.tune.TrialStopped;
@@ -85,25 +86,35 @@ public final class Boosting {
 
     /**
      * Trains together with the other ranks, each on its own rows, and returns the same model on all. All ranks must call
-     * it with the same options. XGBoost gets as many threads as the rank has CPUs, unless {@code nthread} is set.
+     * it with the same options. XGBoost gets as many threads as the rank has CPUs, unless {@code nthread} is set. If all
+     * ranks share a machine, rank 0 trains on the rows of all, with the CPUs of all.
      *
-     * <p>Security: the ranks exchange histograms over XGBoost's own connections, without TLS or authentication.
+     * <p>Security: ranks on several machines exchange histograms over XGBoost's own connections, without TLS or authentication.
      */
     public Model train(Worker worker, Rows training, Rows validation) throws IOException, InterruptedException {
         NativeLibrary.load();
-        double cpus = worker.resources().amount(Resources.CPU);
+        Optional<OneMachine> together = OneMachine.of(worker);
+        Resources resources = together.map(OneMachine::resources).orElse(worker.resources());
         Optional<byte[]> checkpoint = worker.checkpoint(byte[].class);
         try (var thread = new NativeThread("xgboost-rank-" + worker.rank())) {
             var run = new Training(
                     thread,
-                    MemoryBudget.of(worker.resources()),
-                    Parameters.withDefaults(parameters, cpus),
+                    MemoryBudget.of(resources),
+                    Parameters.withDefaults(parameters, resources.amount(Resources.CPU)),
                     training,
                     validation);
             DataShape.check(run.shape().gather(worker.collective()));
+            if (together.isPresent()) {
+                run.gather(worker.collective());
+                if (worker.rank() > 0) return together.get().follow();
+            }
             ModelKind kind = run.check(schedule, checkpoint);
-            if (worker.size() > 1) RabitGroup.join(worker, thread);
-            return trainRounds(run.open(schedule, kind, checkpoint, Optional.of(worker.collective())), worker);
+            Optional<Collective> ranks = Optional.empty();
+            if (worker.size() > 1 && together.isEmpty()) {
+                RabitGroup.join(worker, thread);
+                ranks = Optional.of(worker.collective());
+            }
+            return trainRounds(run.open(schedule, kind, checkpoint, ranks, worker.size()), worker, together);
         } catch (XGBoostError e) {
             RabitGroup.throwIfPeerLost(e);
             throw failed(e);
@@ -126,7 +137,7 @@ public final class Boosting {
                     validation);
             DataShape.check(List.of(run.shape()));
             return trainRounds(
-                    run.open(schedule, run.check(schedule, checkpoint), checkpoint, Optional.empty()), trial);
+                    run.open(schedule, run.check(schedule, checkpoint), checkpoint, Optional.empty(), 1), trial);
         } catch (XGBoostError e) {
             throw failed(e);
         }
@@ -152,19 +163,20 @@ public final class Boosting {
     }
 
     /** After a round without a checkpoint, the next one starts during the report. */
-    private static Model trainRounds(GrowingModel model, Worker worker) throws XGBoostError, InterruptedException {
+    private static Model trainRounds(GrowingModel model, Worker worker, Optional<OneMachine> together)
+            throws XGBoostError, IOException, InterruptedException {
         Optional<Future<Supplier<Round>>> started = Optional.empty();
         while (!model.hasEnded()) {
             Round round = model.finish(started.orElseGet(model::start));
-            if (model.isCheckpointDue()) {
-                started = Optional.empty();
-                worker.report(round, model.result());
-            } else {
-                started = Optional.of(model.start());
-                worker.report(round);
-            }
+            Optional<byte[]> checkpoint = model.isCheckpointDue() ? Optional.of(model.result()) : Optional.empty();
+            started = checkpoint.isPresent() ? Optional.empty() : Optional.of(model.start());
+            if (together.isPresent()) together.get().announce(round, checkpoint);
+            if (checkpoint.isPresent()) worker.report(round, checkpoint.get());
+            else worker.report(round);
         }
-        return Model.of(model.result());
+        byte[] result = model.result();
+        if (together.isPresent()) together.get().announceEnd(result);
+        return Model.of(result);
     }
 
     /** Any report may be the last, and the sweep ranks the trial by that one. So each describes the result so far. */

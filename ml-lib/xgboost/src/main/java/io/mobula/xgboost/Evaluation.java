@@ -27,25 +27,30 @@ final class Evaluation {
     private final Map<String, List<String>> parameters;
     /** Empty if this process has all rows. */
     private final Optional<Collective> ranks;
+    /** The number of ranks. They get the same refusals on one machine as on several. */
+    private final int shares;
     /** The number of the two matrices that have groups on some rank. */
     private final int grouped;
     /** The metrics that XGBoost does not compute. */
     private final List<String> own;
 
     /** All ranks must call this constructor. */
-    Evaluation(DMatrix training, DMatrix validation, Map<String, List<String>> parameters, Optional<Collective> ranks)
+    Evaluation(
+            DMatrix training,
+            DMatrix validation,
+            Map<String, List<String>> parameters,
+            Optional<Collective> ranks,
+            int shares)
             throws XGBoostError {
         this.training = training;
         this.validation = validation;
         this.parameters = parameters;
         this.ranks = ranks.filter(group -> group.size() > 1);
+        this.shares = shares;
         double[] groups = {hasGroups(training) ? 1 : 0, hasGroups(validation) ? 1 : 0};
         this.ranks.ifPresent(group -> group.allReduce(groups, Op.MAX));
         this.grouped = (int) (groups[0] + groups[1]);
-        this.own = wanted().stream()
-                .filter(name -> name.equals(Predictions.AUC) || name.equals(Predictions.AUCPR))
-                .filter(_ -> this.ranks.isPresent() && grouped == 0)
-                .toList();
+        this.own = this.ranks.isEmpty() ? List.of() : areas();
         leftToXgboost().forEach(name -> checkDivisible(new MetricName(name)));
     }
 
@@ -55,6 +60,13 @@ final class Evaluation {
 
     private List<String> wanted() {
         return parameters.getOrDefault(METRICS, List.of());
+    }
+
+    /** The wanted metrics that this class can compute from shares. */
+    private List<String> areas() {
+        return wanted().stream()
+                .filter(name -> grouped == 0 && (name.equals(Predictions.AUC) || name.equals(Predictions.AUCPR)))
+                .toList();
     }
 
     private List<String> leftToXgboost() {
@@ -101,11 +113,11 @@ final class Evaluation {
     }
 
     private void checkDivisible(MetricName metric) {
-        if (ranks.isEmpty() || !metric.comparesRows() || grouped == 2) return;
+        if (shares == 1 || !metric.comparesRows() || grouped == 2 || areas().contains(metric.text())) return;
         throw new BoostingException(
                 Code.XGBOOST_BAD_PARAMETER,
                 "The metric " + metric.text() + " compares rows with each other, so "
-                        + ranks.get().size()
+                        + shares
                         + " ranks cannot compute it from their shares. Use one rank, or a metric such as auc or aucpr."
                         + " For a ranking, give the training and validation rows their groups.");
     }

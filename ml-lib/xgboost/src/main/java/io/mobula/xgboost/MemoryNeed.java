@@ -32,6 +32,11 @@ record MemoryNeed(MatrixSize training, MatrixSize validation, Configuration conf
         refuse(budget.shortfall(tableBytes(rows, Table::size)), "its copy of the rows needs");
     }
 
+    /** Rank 0 holds the rows of all ranks twice for a moment: as it has received them, and as a matrix. */
+    static void checkGathering(MatrixSize all, MemoryBudget budget) {
+        refuse(budget.shortfall(2 * all.bytes()), "joining the rows of all ranks needs");
+    }
+
     private static double tableBytes(List<Rows> rows, Function<Table, MatrixSize> size) {
         return rows.stream()
                 .map(each -> each instanceof NamedRows named ? named.table() : each)

@@ -1,5 +1,6 @@
 package io.mobula.xgboost;
 
+import static io.mobula.xgboost.NativeLibrary.call;
 import static io.mobula.xgboost.NativeLibrary.check;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -109,16 +110,6 @@ final class NativeBooster implements AutoCloseable {
             MemorySegment sliced = arena.allocate(ADDRESS);
             check(call(SLICE, MemorySegment.ofAddress(handle), 0, rounds, 1, sliced));
             return new NativeBooster(sliced.get(ADDRESS, 0).address());
-        }
-    }
-
-    private static int call(MethodHandle function, Object... arguments) {
-        try {
-            return (int) function.invokeWithArguments(arguments);
-        } catch (Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException("A call of XGBoost's C API failed", e);
         }
     }
 

@@ -39,6 +39,17 @@ final class NativeLibrary {
                 error);
     }
 
+    /** Calls a {@link #function}, and returns its result code. */
+    static int call(MethodHandle function, Object... arguments) {
+        try {
+            return (int) function.invokeWithArguments(arguments);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException("A call of XGBoost's C API failed", e);
+        }
+    }
+
     /** Throws the error of this thread's last native call, if its result code is not 0. */
     static void check(int result) throws XGBoostError {
         if (result != 0) throw new XGBoostError(XGBoostJNI.XGBGetLastError());

@@ -26,8 +26,8 @@ final class Training {
     private Map<String, List<String>> parameters;
 
     private final Optional<String> encoderHash;
-    private final DMatrix training;
-    private final DMatrix validation;
+    private DMatrix training;
+    private DMatrix validation;
 
     /** Loads the rows on the calling thread, where their code can use the session. */
     Training(
@@ -57,6 +57,18 @@ final class Training {
         } catch (XGBoostError e) {
             throw NativeLibrary.failure(Code.XGBOOST_BAD_DATA, "XGBoost could not read the " + purpose + " rows", e);
         }
+    }
+
+    /** Moves the rows of all ranks to rank 0. At the other ranks, this object has no further use. */
+    void gather(Collective ranks) throws XGBoostError {
+        training = gather(ranks, training);
+        validation = gather(ranks, validation);
+    }
+
+    private DMatrix gather(Collective ranks, DMatrix own) throws XGBoostError {
+        Optional<DMatrix> all = GatheredRows.gather(ranks, own);
+        all.ifPresent(matrix -> thread.adopt(matrix::dispose));
+        return all.orElse(own);
     }
 
     DataShape shape() throws XGBoostError {
@@ -136,11 +148,13 @@ final class Training {
     /**
      * Returns the model from which the rounds start.
      *
-     * @param ranks empty in a trial
+     * @param ranks empty if this process has all rows
+     * @param shares the number of ranks that have brought rows
      */
-    GrowingModel open(Schedule schedule, ModelKind kind, Optional<byte[]> checkpoint, Optional<Collective> ranks)
+    GrowingModel open(
+            Schedule schedule, ModelKind kind, Optional<byte[]> checkpoint, Optional<Collective> ranks, int shares)
             throws XGBoostError, InterruptedException {
-        var evaluation = new Evaluation(training, validation, parameters, ranks);
+        var evaluation = new Evaluation(training, validation, parameters, ranks, shares);
         var model = new GrowingModel(thread, schedule, kind, training, evaluation);
         model.open(checkpoint);
         return model;

@@ -62,7 +62,7 @@ final class BoostingBench {
 
         Model train(Boosting boosting, Worker worker) throws IOException, InterruptedException {
             return boosting.train(
-                    worker,
+                    Samples.apart(worker),
                     training.get().shard(worker.rank(), worker.size()),
                     validation.get().shard(worker.rank(), worker.size()));
         }
@@ -169,7 +169,7 @@ final class BoostingBench {
                         mobula,
                         "quality",
                         worker -> boosting.train(
-                                worker,
+                                Samples.apart(worker),
                                 Samples.rows(50_000, FEATURES, 2L * dataSet).shard(worker.rank(), count),
                                 Samples.rows(50_000, FEATURES, 2L * dataSet + 1).shard(worker.rank(), count)));
         return result.reports().stream()
@@ -191,7 +191,10 @@ final class BoostingBench {
                                     mobula,
                                     "memory",
                                     worker -> BOOSTING.rounds(3)
-                                            .train(worker, fails && worker.rank() == 1 ? badLabel : rows, rows));
+                                            .train(
+                                                    Samples.apart(worker),
+                                                    fails && worker.rank() == 1 ? badLabel : rows,
+                                                    rows));
                 } catch (TrainException e) {
                     if (!fails) throw e;
                 }

@@ -2,6 +2,7 @@ package io.mobula.xgboost;
 
 import static io.mobula.xgboost.Samples.TRAINING;
 import static io.mobula.xgboost.Samples.VALIDATION;
+import static io.mobula.xgboost.Samples.apart;
 import static io.mobula.xgboost.Samples.classifier;
 import static io.mobula.xgboost.Samples.loss;
 import static io.mobula.xgboost.Samples.trainOnShards;
@@ -118,7 +119,8 @@ class BoostingTest {
                 3,
                 number -> new float[] {number % 30, number / 30 % 30, Math.floorDiv(number, 900)},
                 number -> number % 7 == 0 || number % 30 > number / 900 ? 1 : 0);
-        TrainLoop<Model> loop = worker -> PLAIN.train(worker, rounded.shard(worker.rank(), worker.size()), rounded);
+        TrainLoop<Model> loop =
+                worker -> PLAIN.train(apart(worker), rounded.shard(worker.rank(), worker.size()), rounded);
         float[][] one = workers(1).fit(mobula, "one", loop).value().predict(rounded);
         float[][] two = workers(2).fit(mobula, "two", loop).value().predict(rounded);
         for (int row = 0; row < one.length; row++) assertArrayEquals(one[row], two[row], 1e-5f);
@@ -199,7 +201,9 @@ class BoostingTest {
         Result<Model> result = workers(3).fit(mobula, "uneven", worker -> {
             int rank = worker.rank();
             return PLAIN.train(
-                    worker, TRAINING.select(row -> rank == (row < 3 ? 1 : 2)), VALIDATION.select(_ -> rank == 1));
+                    apart(worker),
+                    TRAINING.select(row -> rank == (row < 3 ? 1 : 2)),
+                    VALIDATION.select(_ -> rank == 1));
         });
         double loss = loss(result.value().predict(VALIDATION));
         assertEquals(rounds(fit(workers(1), PLAIN)).getLast().validation(), loss, 0.01);
@@ -249,7 +253,7 @@ class BoostingTest {
                 "rank 1 (",
                 workers(3),
                 worker -> PLAIN.train(
-                        worker,
+                        apart(worker),
                         worker.rank() == 1 ? Table.of(new float[8], 8, new float[] {7}) : TRAINING,
                         VALIDATION));
     }

@@ -73,7 +73,7 @@ class MetricsOfRanksTest {
     }
 
     /** Rank 0 sees only one class, and rank 2 has no validation rows. Groups stay whole. */
-    private Result<Model> fit(Labels kind, Map<String, Object> parameters) {
+    private Result<Model> fit(Labels kind, Map<String, Object> parameters, boolean apart) {
         Boosting boosting = Boosting.of(parameters).rounds(4);
         return Trainer.workers(3)
                 .resources(Resources.cpus(0.25))
@@ -81,7 +81,7 @@ class MetricsOfRanksTest {
                 .fit(mobula, "metrics", worker -> {
                     int unit = kind == Labels.GROUPS ? GROUP : 1;
                     return boosting.train(
-                            worker,
+                            apart ? Samples.apart(worker) : worker,
                             () -> matrix(kind, 1, row -> row / unit % 3 == worker.rank()),
                             () -> matrix(kind, 2, row -> Math.min(1, row / unit % 6) == worker.rank()));
                 });
@@ -103,8 +103,12 @@ class MetricsOfRanksTest {
         Map<String, Object> parameters =
                 new HashMap<>(Map.of("objective", objective, "max_depth", 3, "eval_metric", names));
         if (kind == Labels.CLASSES) parameters.put("num_class", 3);
-        Result<Model> result = fit(kind, parameters);
+        assertMetricsOfOneProcess(fit(kind, parameters, true), kind, names);
+        assertMetricsOfOneProcess(fit(kind, parameters, false), kind, names);
+    }
 
+    private static void assertMetricsOfOneProcess(Result<Model> result, Labels kind, List<String> names)
+            throws Exception {
         Booster booster = result.value().open();
         for (String name : names) booster.setParam("eval_metric", name);
         DMatrix[] all = {matrix(kind, 1, _ -> true), matrix(kind, 2, _ -> true)};
@@ -127,15 +131,19 @@ class MetricsOfRanksTest {
     @ValueSource(strings = {"map", "ndcg@3", "pre", "ams@0.15"})
     void otherMetricsThatCompareRowsAreRefused(String metric) {
         String message = assertThrows(
-                        TrainException.class, () -> fit(Labels.BINARY, Map.of("eval_metric", List.of(metric, "rmse"))))
+                        TrainException.class,
+                        () -> fit(Labels.BINARY, Map.of("eval_metric", List.of(metric, "rmse")), true))
                 .getMessage();
         assertTrue(message.contains("The metric " + metric + " compares rows with each other, so 3 ranks"), message);
     }
 
     @Test
     void aRankingWithoutGroupsIsRefused() {
-        String message = assertThrows(TrainException.class, () -> fit(Labels.BINARY, Map.of("objective", "rank:ndcg")))
-                .getMessage();
-        assertTrue(message.contains("give the training and validation rows their groups"), message);
+        for (boolean apart : List.of(true, false)) {
+            String message = assertThrows(
+                            TrainException.class, () -> fit(Labels.BINARY, Map.of("objective", "rank:ndcg"), apart))
+                    .getMessage();
+            assertTrue(message.contains("give the training and validation rows their groups"), message);
+        }
     }
 }

@@ -1,13 +1,19 @@
 package io.mobula.xgboost;
 
+import io.mobula.train.RankLayout;
 import io.mobula.train.Worker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Generated rows of two classes with noisy labels, and a training on them. */
 final class Samples {
@@ -33,9 +39,29 @@ final class Samples {
         return Boosting.of(parameters).rounds(30);
     }
 
+    /** The worker of a group that seems to be on several machines, and so uses Rabit. Its own address stays. */
+    static Worker apart(Worker worker) {
+        RankLayout real = worker.layout();
+        List<String> hosts = IntStream.range(0, worker.size())
+                .mapToObj(rank -> "machine-" + rank)
+                .toList();
+        var layout = new RankLayout(real.run(), real.attempt(), real.maxRestarts(), real.nodes(), hosts);
+        InvocationHandler calls = (_, method, arguments) -> {
+            try {
+                return method.getName().equals("layout") ? layout : method.invoke(worker, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return (Worker) Proxy.newProxyInstance(Worker.class.getClassLoader(), new Class<?>[] {Worker.class}, calls);
+    }
+
+    /** Trains as on several machines. */
     static Model trainOnShards(Boosting boosting, Worker worker) throws IOException, InterruptedException {
         return boosting.train(
-                worker, TRAINING.shard(worker.rank(), worker.size()), VALIDATION.shard(worker.rank(), worker.size()));
+                apart(worker),
+                TRAINING.shard(worker.rank(), worker.size()),
+                VALIDATION.shard(worker.rank(), worker.size()));
     }
 
     /** Kills the process of a rank, which has written its id to this file. */
