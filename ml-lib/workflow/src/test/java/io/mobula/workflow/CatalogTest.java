@@ -1,5 +1,11 @@
 package io.mobula.workflow;
 
+import io.mobula.run.RunClient;
+import io.mobula.run.exec.RunHooks;
+import io.mobula.run.DeciderControl;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CatalogTest {
     private static final Queue<String> RAN = new ConcurrentLinkedQueue<>();
+    private static final AtomicReference<CompletableFuture<Boolean>> REPLAY_GATE =
+            new AtomicReference<>(CompletableFuture.completedFuture(true));
     private static final Cache DAY = Cache.forTime(Duration.ofDays(1));
 
     private static final Workflow<Void, String> PLAIN = Workflow.define("plain", Void.class, (w, _) -> {
@@ -430,5 +438,39 @@ class CatalogTest {
 
         for (Run<String> run : runs) assertEquals("", run.result());
         assertEquals("xxxx", Files.readString(folder.resolve("out/count.txt")));
+    }
+
+    @Test
+    void aWriterKeepsItsTurnWhenItsDeciderDies(@TempDir Path home) throws Exception {
+        Trace trace = Trace.in(folder);
+        Workflow<Boolean, String> writing = Workflow.durable("writing", Boolean.class, (w, isFirst) -> {
+            if (isFirst) REPLAY_GATE.get().join();
+            return w.task("write").produces("text.turn").run(() -> {
+                trace.hold("begin");
+                Files.writeString(Catalog.output("text.turn").file(), "" + trace.note("end"));
+                return "";
+            });
+        });
+        try (Mobula own = Mobula.connect(ConnectOptions.embedded().withDirectory(home))) {
+            Workflows runs = Workflows.on(own);
+            DeciderControl decider = RunClient.takeControl(own, InstantSource.system(), RunHooks.NONE);
+            Run<String> first = runs.start(writing.catalog(catalog), true);
+            trace.await("begin");
+            Run<String> second = runs.start(writing.catalog(catalog), false);
+
+            REPLAY_GATE.set(new CompletableFuture<>());
+            try {
+                decider.restart();
+                Workflow<Void, Long> counting =
+                        Workflow.durable("counting", (w, _) -> w.task("count", () -> trace.count("begin")));
+                for (int i = 0; i < 5; i++) assertEquals(1, runs.start(counting, null).result());
+            } finally {
+                trace.note("go");
+                REPLAY_GATE.get().complete(true);
+            }
+            assertEquals("", first.result() + second.result());
+            // The first attempt has ended with its decider, but the new one could not know that.
+            assertEquals(List.of("begin", "go", "begin", "end", "begin", "end"), trace.words());
+        }
     }
 }

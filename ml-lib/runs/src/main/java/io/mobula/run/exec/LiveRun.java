@@ -123,7 +123,10 @@ public final class LiveRun {
 
     private void inherit(StepHistory step) {
         if (trace.isPresent()) trace.get().inherit(step);
-        if (step.isOpen() && step.kind().runsOnHost()) attempts.add(attempt(step));
+        if (step.isOpen() && step.kind().runsOnHost()) {
+            attempts.add(attempt(step));
+            LocationWrites.inherit(this, step.began());
+        }
         assets.inherit(step);
         leftOut.inherit(step);
         if (PoolTicket.holdsSlot(step, program)) {

@@ -55,17 +55,16 @@ record LocationWrites(Scope scope, List<String> locations) {
      *
      * @param hasBegun whether the attempt runs already, so that a pause does not hold it back
      */
-    StepHistory inTurn(RunEvent.Step identity, boolean hasBegun, Supplier<StepHistory> attempt) {
+    StepHistory inTurn(boolean hasBegun, Supplier<StepHistory> attempt) {
         LiveRun run = scope.run;
         var holders = new ArrayList<AttemptId>();
         try {
             for (String location : locations) {
-                String pool = "location#" + location;
-                AttemptId holder = run.attempt(StepHistory.of(
-                        new RunEvent.Began(scope.path() + "!" + pool, identity, run.generation, 1, run.now())));
+                AttemptId holder = holder(run, scope.path(), location);
                 holders.add(holder);
+                if (run.slots.containsKey(holder)) continue;
                 var place = new PoolQueue.Place(scope.options.rank(), "", run.now());
-                var claim = new Pools.Claim(pool, ONE_WRITER, place);
+                var claim = new Pools.Claim(pool(location), ONE_WRITER, place);
                 boolean hasSlot =
                         hasBegun ? scope.await(run.acquire(claim, holder)) : PoolGuard.acquire(scope, claim, holder);
                 if (!hasSlot) break;
@@ -73,10 +72,28 @@ record LocationWrites(Scope scope, List<String> locations) {
             return attempt.get();
         } finally {
             for (AttemptId holder : holders) {
-                String pool = run.slots.remove(holder);
+                // The body may outlast its run, which then frees the slot.
+                String pool = run.life.isCancelled() ? null : run.slots.remove(holder);
                 if (pool != null) run.services.pools().release(pool, holder);
             }
         }
+    }
+
+    /** Counts the slots of an attempt that an earlier decider has begun. Call it before any step may ask for a slot. */
+    static void inherit(LiveRun run, RunEvent.Began attempt) {
+        if (attempt.generation() != run.generation) return;
+        for (String location : attempt.locations()) {
+            AttemptId holder = holder(run, attempt.path(), location);
+            if (run.services.pools().inherit(pool(location), holder)) run.slots.put(holder, pool(location));
+        }
+    }
+
+    private static String pool(String location) {
+        return "location#" + location;
+    }
+
+    private static AttemptId holder(LiveRun run, String step, String location) {
+        return new AttemptId(run.id, step + "!" + pool(location), run.generation, 1);
     }
 
     void noteBegin() {

@@ -236,7 +236,7 @@ public final class TaskStep {
     private StepHistory inTurn(boolean hasBegun, Supplier<StepHistory> attempt) {
         LocationWrites writes = places.writes();
         if (writes.locations().isEmpty()) return attempt.get();
-        return writes.inTurn(identity, hasBegun, () -> {
+        return writes.inTurn(hasBegun, () -> {
             StepHistory step = attempt.get();
             if (step.hasSucceeded()) writes.noteComplete();
             return step;
@@ -284,13 +284,9 @@ public final class TaskStep {
 
     private StepHistory nextAttempt(StepHistory step) {
         if (scope.cancellation.isCancelled()) throw scope.fail(Failure.cancelled(scope.path()));
-        StepHistory next = step.after(new RunEvent.Began(
-                scope.path(),
-                identity,
-                run.generation,
-                step.began().attempt() + 1,
-                run.now(),
-                step.began().cacheMiss()));
+        StepHistory next = step.after(
+                new RunEvent.Began(scope.path(), identity, run.generation, step.began().attempt() + 1, run.now())
+                        .withCacheMiss(step.began().cacheMiss()));
         resolveInputs(next);
         lookAtInputs();
         return launch(next);
@@ -305,8 +301,9 @@ public final class TaskStep {
     }
 
     private StepHistory launch(StepHistory step) {
-        if (!scope.join(run.writer.commit(step.began()))) throw new RunStopped();
-        places.writes().noteBegin();
+        LocationWrites writes = places.writes();
+        if (!scope.join(run.writer.commit(step.began().writing(writes.locations())))) throw new RunStopped();
+        writes.noteBegin();
         cache.takeWarnings().forEach(run.writer::append);
         String label = run.identity.workflow() + "/" + StepPaths.label(scope.path());
         Demand demand = run.hooks().demand(scope.path(), demandOnNode());

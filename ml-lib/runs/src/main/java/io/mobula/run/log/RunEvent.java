@@ -132,6 +132,7 @@ public sealed interface RunEvent {
      * An attempt is due. It may wait for resources before it runs.
      *
      * @param cacheMiss why the cache had no result for the step. Written for people only
+     * @param locations the digests of the locations in a catalog whose slots the attempt holds
      */
     @Field(1)
     record Began(
@@ -140,14 +141,19 @@ public sealed interface RunEvent {
             @Field(3) int generation,
             @Field(4) int attempt,
             @Field(5) long atMillis,
-            @Field(6) Optional<String> cacheMiss)
+            @Field(6) Optional<String> cacheMiss,
+            @Field(7) List<String> locations)
             implements RunEvent {
         public Began(String path, Step step, int generation, int attempt, long atMillis) {
-            this(path, step, generation, attempt, atMillis, Optional.empty());
+            this(path, step, generation, attempt, atMillis, Optional.empty(), List.of());
         }
 
         public Began withCacheMiss(Optional<String> why) {
-            return new Began(path, step, generation, attempt, atMillis, why);
+            return new Began(path, step, generation, attempt, atMillis, why, locations);
+        }
+
+        public Began writing(List<String> digests) {
+            return new Began(path, step, generation, attempt, atMillis, cacheMiss, digests);
         }
     }
 
