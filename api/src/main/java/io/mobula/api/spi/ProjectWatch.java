@@ -19,8 +19,11 @@ public interface ProjectWatch extends AutoCloseable {
 
     Use soFar();
 
-    /** The files that existed at the beginning, were read, and then written or replaced. */
+    /** The files that existed at the beginning, were read, and have changed since. */
     Set<Path> edited();
+
+    /** The files that existed at the beginning, were written or replaced, and then read. */
+    Set<Path> readBack();
 
     @Override
     void close();

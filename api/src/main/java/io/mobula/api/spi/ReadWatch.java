@@ -9,13 +9,13 @@ public interface ReadWatch extends AutoCloseable {
     /** The files and the listed folders so far. Empty if the kernel has dropped events. */
     Optional<Set<Path>> opened();
 
-    /** The files that were read, and then written or replaced. */
-    Set<Path> edited();
+    /** The files that a reader has closed. */
+    Set<Path> read();
 
-    /** The files that were read before any writer had closed them. */
-    Set<Path> readFirst();
+    /** The files that were read before a writer had closed or replaced them for the last time, or that had no writer. */
+    Set<Path> readEarly();
 
-    /** From now on, {@link #edited} and {@link #readFirst} ignore all that has happened so far. */
+    /** From now on, {@link #read} and {@link #readEarly} ignore all that has happened so far. */
     void forgetOrder();
 
     @Override

@@ -103,10 +103,10 @@ public final class OpenedFiles implements ReadWatch {
     }
 
     @Override
-    public Set<Path> edited() {
+    public Set<Path> read() {
         synchronized (WATCHERS) {
             drain(kernel);
-            return order.edited();
+            return order.read();
         }
     }
 
@@ -119,10 +119,10 @@ public final class OpenedFiles implements ReadWatch {
     }
 
     @Override
-    public Set<Path> readFirst() {
+    public Set<Path> readEarly() {
         synchronized (WATCHERS) {
             drain(kernel);
-            return order.readFirst();
+            return order.readEarly();
         }
     }
 

@@ -95,9 +95,26 @@ public final class ProjectUse implements ProjectWatch {
     @Override
     public Set<Path> edited() {
         synchronized (ProjectUse.class) {
-            drain();
-            return order.edited();
+            Set<Path> changed = overwritten();
+            changed.retainAll(order.readEarly());
+            return changed;
         }
+    }
+
+    @Override
+    public Set<Path> readBack() {
+        synchronized (ProjectUse.class) {
+            Set<Path> changed = overwritten();
+            changed.retainAll(order.read());
+            changed.removeAll(order.readEarly());
+            return changed;
+        }
+    }
+
+    private Set<Path> overwritten() {
+        var files = new HashSet<>(soFar().written());
+        files.removeIf(order::isCreated);
+        return files;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.AssetTexts;
 import io.mobula.run.asset.CheckResult;
+import io.mobula.run.asset.Located;
 import io.mobula.run.asset.PartitionStore;
 import io.mobula.run.asset.Producer;
 import io.mobula.run.asset.RecipeStore;
@@ -93,7 +94,8 @@ final class AssetOutputs {
             kept.add(current.get());
         }
         if (!run.hooks().isDryRun() && !kept.isEmpty()) {
-            Optional<StepReads> used = readsOfAssets(Optional.of(reads));
+            Optional<StepReads> used =
+                    readsOfAssets(Optional.of(reads), kept.stream().map(StoredVersion::report));
             kept.forEach(made -> confirm(made, used));
         }
         return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
@@ -113,9 +115,9 @@ final class AssetOutputs {
     }
 
     /** The reads that each of the step's assets stores. Empty if the step's host has not looked at its files. */
-    private Optional<StepReads> readsOfAssets(Optional<StepReads> own) {
+    private Optional<StepReads> readsOfAssets(Optional<StepReads> own, Stream<VersionReport> made) {
         Optional<StepReads> all = own.map(its -> run.assets.reads.forAsset(
-                withoutInputAssets(its),
+                withoutAssets(its, made.flatMap(report -> report.location().stream())),
                 scope.producer.before(),
                 MAX_BYTES_OF_READS / declared.produces().size()));
         if (TaskReads.areCut(all))
@@ -123,19 +125,20 @@ final class AssetOutputs {
         return all;
     }
 
-    /** The files of an input in a catalog count by its version, which stays if a refresh restores them. */
-    private StepReads withoutInputAssets(StepReads all) {
+    /** The files of an asset in a catalog count by its version, which stays if a refresh restores them. */
+    private StepReads withoutAssets(StepReads all, Stream<Located> outputs) {
         if (scope.places.isEmpty() || all.reads().isEmpty()) return all;
-        List<String> locations = inputs.versions().keySet().stream()
+        Stream<Located> ofInputs = inputs.versions().keySet().stream()
                 .flatMap(input -> Stream.of(input, AssetAddress.of(input, inputs.partition()))
                         .distinct())
-                .flatMap(
-                        address -> run
+                .flatMap(address ->
+                        run
                                 .assets
                                 .store
                                 .current(address)
                                 .flatMap(made -> made.report().location())
-                                .stream())
+                                .stream());
+        List<String> locations = Stream.concat(ofInputs, outputs)
                 .map(files -> files.path() + "/")
                 .toList();
         return new StepReads(
@@ -191,7 +194,7 @@ final class AssetOutputs {
         var change = new Transaction();
         var versions = new TreeMap<String, String>();
         Optional<Failure> blocked = Optional.empty();
-        Optional<StepReads> reads = readsOfAssets(success.reads());
+        Optional<StepReads> reads = readsOfAssets(success.reads(), reports.byAsset().values().stream());
         for (TaskAssets.Output output : declared.produces()) {
             StoredVersion made =
                     version(output, success.value(), reads, reports, cacheKey).begunAt(attempt.atMillis());

@@ -77,12 +77,14 @@ public final class EarlierWork {
     /** Adds the task that has ended in this scope. It counts by its recorded code, even if the run has newer code now. */
     synchronized void addTask(Scope scope, StepHistory ended) {
         // Files count without their paths, because a temporary one has another path in each run.
-        List<String> files = TaskReads.of(ended).orElse(StepReads.NONE).inputs().stream()
+        List<StepReads.Read> inputs = TaskReads.of(ended).orElse(StepReads.NONE).inputs();
+        List<String> files = inputs.stream()
                 .map(read -> read.kind() == StepReads.Kind.PACKAGE ? read.path() : read.digest())
                 .toList();
         RunEvent.Step task = ended.began().step();
         Optional<Value> result = ended.hasSucceeded() ? Optional.of(Scope.result(ended)) : Optional.empty();
         boolean isKnown = task.arguments().isPresent()
+                && inputs.stream().noneMatch(StepReads.Read::isEdited)
                 && (!files.isEmpty() || scope.options.files().isEmpty());
         List<String> keys = scope.options.cache().map(TaskOptions.Caching::keys).orElse(List.of());
         var facts = new HashInput()

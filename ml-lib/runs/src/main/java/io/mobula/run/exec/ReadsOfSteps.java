@@ -38,7 +38,10 @@ final class ReadsOfSteps {
         OfStep step = steps.computeIfAbsent(
                 StepPaths.label(ended.path()), _ -> new OfStep(new LinkedHashMap<>(), new LinkedHashSet<>()));
         for (Read read : reads.reads())
-            if (step.byPlace.size() < 2 * ReadTracker.MAX_READS) step.byPlace.put(read.withDigest(""), read);
+            // If a file has changed between two items, its first digest makes the asset stale.
+            if (step.byPlace.size() < 2 * ReadTracker.MAX_READS)
+                step.byPlace.merge(
+                        read.withDigest(""), read, (first, next) -> next.isEdited() || next.isOutput() ? next : first);
             else if (read.isInput()) step.unseen.add(ReadTracker.TOO_MANY);
         for (String phrase : reads.unseen())
             if (step.unseen.size() < MAX_UNSEEN || phrase.equals(ReadTracker.TOO_MANY)) step.unseen.add(phrase);
@@ -46,7 +49,7 @@ final class ReadsOfSteps {
 
     /**
      * The inputs of an asset. A file that one of its steps has written only carries data between them, and another run may
-     * overwrite it.
+     * overwrite it. But a changed file that was also read may be an edited input.
      *
      * @param before the steps without assets before its step. Each stands for the steps within it too
      * @param maxBytes the room in the record of the version
@@ -61,14 +64,15 @@ final class ReadsOfSteps {
         });
         var written = new HashSet<Path>();
         for (Read read : all)
-            if (read.kind() == Kind.WRITTEN)
+            if (read.isOutput())
                 for (Path path = place(read); path != null && written.add(path); ) path = path.getParent();
         var inputs = new LinkedHashSet<Read>();
         int bytes = 0;
         for (Read read : all) {
             boolean isWhole = (read.kind() == Kind.DECLARED || read.kind() == Kind.CONTENTS)
                     && read.types().isEmpty();
-            if (!read.isInput() || (isWhole && written.contains(place(read))) || inputs.contains(read)) continue;
+            boolean isInput = read.isInput() && !(isWhole && written.contains(place(read)));
+            if (!(isInput || read.isEdited() || read.kind() == Kind.READ_BACK) || inputs.contains(read)) continue;
             bytes += read.path().length() + read.workingFolder().length() + BYTES_BESIDE_PATH;
             if (bytes <= maxBytes) inputs.add(read);
             else unseen.add(ReadTracker.TOO_MANY);

@@ -284,9 +284,9 @@ public final class TaskStep {
 
     private StepHistory nextAttempt(StepHistory step) {
         if (scope.cancellation.isCancelled()) throw scope.fail(Failure.cancelled(scope.path()));
-        StepHistory next = step.after(
-                new RunEvent.Began(scope.path(), identity, run.generation, step.began().attempt() + 1, run.now())
-                        .withCacheMiss(step.began().cacheMiss()));
+        StepHistory next = step.after(new RunEvent.Began(
+                        scope.path(), identity, run.generation, step.began().attempt() + 1, run.now())
+                .withCacheMiss(step.began().cacheMiss()));
         resolveInputs(next);
         lookAtInputs();
         return launch(next);

@@ -16,6 +16,9 @@ public record StepReads(
         @Field(1) List<Read> reads, @Field(2) List<String> unseen) {
     public static final StepReads NONE = new StepReads(List.of(), List.of());
 
+    /** The digest of a file that may have changed after the step read it. No contents have it, so the step runs again. */
+    public static final String EDITED = "edited";
+
     /** The order is stored. */
     public enum Kind {
         /** A file or a folder that the step declares. */
@@ -31,7 +34,9 @@ public record StepReads(
         /** An entry in the {@link ProjectDigests} of its code. */
         OF_PROJECT,
         /** A named folder that it has neither read nor listed on its node. Only its own cached result depends on it. */
-        UNOPENED
+        UNOPENED,
+        /** An old file that was changed and then read. It is an output, or an input that somebody has edited just in time. */
+        READ_BACK
     }
 
     /**
@@ -54,7 +59,15 @@ public record StepReads(
         }
 
         public boolean isInput() {
-            return kind != Kind.WRITTEN && kind != Kind.UNOPENED;
+            return !isOutput() && kind != Kind.UNOPENED;
+        }
+
+        public boolean isOutput() {
+            return kind == Kind.WRITTEN || kind == Kind.READ_BACK;
+        }
+
+        public boolean isEdited() {
+            return digest.equals(EDITED);
         }
 
         public Read withDigest(String other) {

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** Computes the digests of {@link Read}s from the disk. They are stored, so their form stays. */
 record FileDigests(RunStorage storage) {
     /** More data counts by its sizes and times, unless the step declares it. */
-    private static final long MAX_HASHED_BYTES = 256 << 20;
+    static final long MAX_HASHED_BYTES = 256 << 20;
 
     private static final long MAX_APPENDED_BYTES = 16 << 20;
     private static final int DIGITS = 24;
@@ -34,7 +34,7 @@ record FileDigests(RunStorage storage) {
         return switch (read.kind()) {
             case DECLARED -> ofTree(read, path, FileTree.declared(path));
             case CONTENTS, NAMES, UNOPENED -> ofTree(read, path, FileTree.named(path));
-            case WRITTEN -> ofWritten(read, path);
+            case WRITTEN, READ_BACK -> ofWritten(read, path);
             case PACKAGE -> Files.exists(path) ? EXISTS : "";
             case OF_PROJECT -> throw new IllegalArgumentException(read + " is not on the disk");
         };

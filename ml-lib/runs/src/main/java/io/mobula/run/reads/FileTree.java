@@ -83,6 +83,10 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
         return String.valueOf(path.getFileName()).startsWith(".");
     }
 
+    long sizeBytes() {
+        return files.values().stream().mapToLong(Stamp::sizeBytes).sum();
+    }
+
     int size() {
         return files.size() + folders.size();
     }

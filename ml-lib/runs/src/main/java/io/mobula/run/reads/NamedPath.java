@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +20,12 @@ import java.util.stream.Stream;
 
 /**
  * A path in the values of a running attempt. A file that has changed at the end was an output, and any other was an
- * input. In a folder, the kernel tells which files were opened.
+ * input. The kernel tells which files were opened, and whether a changed file may be an edited input.
  *
  * @param before its files when it was named
+ * @param hashes of those files, if no watch tells whether they are read
  */
-record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts counts) {
+record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts counts, Map<Path, String> hashes) {
     /** More inputs in one folder share a fact. Further outputs count only by their folder. */
     static final int MAX_SINGLE_FILES = 50;
 
@@ -42,15 +45,18 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         if (tree == null) return Optional.empty();
         var folders = new ArrayList<Path>();
         for (Path folder : tree.folders()) folders.addAll(List.of(folder, folder.resolve(FileTree.COMPILED)));
-        if (counts == Counts.OPENED_FILES && Files.isRegularFile(path))
+        if (Files.isRegularFile(path) && (counts == Counts.OPENED_FILES || need.seesEdits()))
             folders.add(path.toRealPath().resolveSibling(""));
-        else if (need == ReadTracker.Need.ALL && Files.isRegularFile(path)) folders.add(path.toRealPath());
         Optional<ReadWatch> watch = folders.isEmpty() ? Optional.empty() : ReadTracker.watch(storage, folders);
-        return Optional.of(new NamedPath(path, tree, watch, counts));
+        var hashes = new HashMap<Path, String>();
+        if (watch.isEmpty() && need.seesEdits() && tree.sizeBytes() <= FileDigests.MAX_HASHED_BYTES)
+            for (Path file : tree.files().keySet())
+                if (Files.isReadable(file)) hashes.put(file, storage.hashFile(file));
+        return Optional.of(new NamedPath(path, tree, watch, counts, hashes));
     }
 
     NamedPath counting(Counts more) {
-        return more.compareTo(counts) > 0 ? new NamedPath(path, before, watch, more) : this;
+        return more.compareTo(counts) > 0 ? new NamedPath(path, before, watch, more, hashes) : this;
     }
 
     /** Python opens the compiled form of a module in place of its source. */
@@ -69,8 +75,16 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         return new Read(kind, path, "", 0, List.of(), folder);
     }
 
+    static Read edited(Path file) {
+        return read(Kind.CONTENTS, file.toString()).withDigest(StepReads.EDITED);
+    }
+
     static Read written(Path path) {
-        Read read = read(Kind.WRITTEN, path.toString());
+        return output(Kind.WRITTEN, path);
+    }
+
+    static Read output(Kind kind, Path path) {
+        Read read = read(kind, path.toString());
         return new Read(read.kind(), read.path(), "", path.toFile().length(), List.of(), read.workingFolder());
     }
 
@@ -98,22 +112,42 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         return new StepReads(reads, isShared ? List.of("the database " + path + ", which it also writes") : List.of());
     }
 
-    /** The files that existed, were read, and have changed since. A database is read by each step that writes it. */
-    List<Path> edited() throws IOException {
-        if (watch.isEmpty() || counts == Counts.OPENED_CODE) return List.of();
-        Set<Path> suspects = new HashSet<>(watch.get().edited());
-        if (!before.isFolder()) suspects.addAll(watch.get().readFirst());
-        boolean hasLostEvents = watch.get().opened().isEmpty();
-        if (suspects.isEmpty() && !hasLostEvents) return List.of();
-        FileTree after = FileTree.named(path).orElse(before);
+    /** The changed files whose old contents may have been read. Without a watch, those are all with other contents. */
+    List<Path> readEarly(RunStorage storage) throws IOException {
+        if (isWatched()) return changedAmong(watch.orElseThrow().readEarly());
         var files = new ArrayList<Path>();
-        for (Path file : before.files().keySet())
-            if (after.files().containsKey(file)
-                    && !isUnchanged(file, after)
-                    && !FileDigests.isDatabase(file)
-                    && (hasLostEvents || suspects.contains(before.isFolder() ? file : file.toRealPath())))
-                files.add(file);
+        for (Path file : changed())
+            if (!hashes.containsKey(file) || !hashes.get(file).equals(storage.hashFile(file))) files.add(file);
         return files;
+    }
+
+    /** The changed files that may have been read. Call it before they are hashed. */
+    List<Path> readBack() throws IOException {
+        return isWatched() ? changedAmong(watch.orElseThrow().read()) : changed();
+    }
+
+    private boolean isWatched() {
+        return watch.flatMap(ReadWatch::opened).isPresent();
+    }
+
+    /** The kernel reports a link's file in its own folder. */
+    private List<Path> changedAmong(Set<Path> seen) throws IOException {
+        var files = new ArrayList<Path>();
+        for (Path file : changed())
+            if (before.isFolder()
+                    ? seen.contains(file) || Files.isSymbolicLink(file)
+                    : seen.contains(file.toRealPath())) files.add(file);
+        return files;
+    }
+
+    /** The old files that still exist, and have changed. A database is left out, because each of its writers reads it. */
+    private List<Path> changed() throws IOException {
+        FileTree after = FileTree.named(path).orElse(before);
+        return before.files().keySet().stream()
+                .filter(file -> after.files().containsKey(file) && !isUnchanged(file, after))
+                .filter(file -> !FileDigests.isDatabase(file))
+                .filter(file -> counts != Counts.OPENED_CODE || PathTexts.isNamedLikeScript(file))
+                .toList();
     }
 
     private StepReads ofOpened(FileTree after, Optional<Set<Path>> opened) {
@@ -130,10 +164,11 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
 
     private StepReads ofFolder(FileTree after, Optional<Set<Path>> opened, boolean countsNewFiles) {
         boolean isOfScript = counts == Counts.OPENED_CODE;
+        boolean countsAsWhole = watch.isEmpty() && (isOfScript || before.hasSameFiles(after));
         List<Path> inputs = after.files().keySet().stream()
-                .filter(file -> watch.isPresent() && isUnchanged(file, after))
+                .filter(file -> !countsAsWhole && isUnchanged(file, after))
                 .filter(file -> !isOfScript || PathTexts.isNamedLikeScript(file))
-                // The kernel reports a link's file in its own folder. After lost events, any file may have been read.
+                // The kernel reports a link's file in its own folder. Without all events, any file may have been read.
                 .filter(file -> opened.map(all -> all.contains(file)).orElse(true) || Files.isSymbolicLink(file))
                 .toList();
         var reads = new ArrayList<>(inputs.stream()
@@ -144,14 +179,22 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         if (!inputs.isEmpty()) {
             List<String> types =
                     inputs.stream().map(FileTree::type).distinct().sorted().toList();
-            boolean isListed = after.folders().stream().anyMatch(opened.orElse(Set.of())::contains);
+            boolean isListed = opened.map(all -> after.folders().stream().anyMatch(all::contains))
+                    .orElse(true);
             boolean countsAll = isListed && before.hasSameFiles(after);
             if (countsNewFiles) reads.add(ofTypes(Kind.NAMES, path, countsAll ? List.of() : types));
             else unseen.add("new files in " + path + ", which all partitions share");
+            // Such a file may be an input that has arrived after the listing.
+            after.files().keySet().stream()
+                    .filter(file ->
+                            countsNewFiles && isListed && !before.files().containsKey(file))
+                    .filter(file -> !FileTree.isHidden(file) && types.contains(FileTree.type(file)))
+                    .findFirst()
+                    .ifPresent(file -> reads.add(edited(file)));
         } else if (before.hasSameFiles(after)) {
             boolean isUsed = opened.map(all -> !all.isEmpty()).orElse(true);
             reads.add(read(isUsed ? Kind.CONTENTS : Kind.UNOPENED, path.toString()));
-        } else if (watch.isEmpty()) unseen.add("the files in " + path + ", where it also writes");
+        }
         reads.addAll(outputs(after));
         return new StepReads(reads, unseen);
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -54,7 +55,16 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
 
     /** The files that the work may have read, and that have changed since. */
     List<Path> edited(Predicate<Path> isNamed) {
-        return watch.edited().stream()
+        return ofWork(watch.edited(), isNamed);
+    }
+
+    /** The old files that have changed, and that the work may have read afterwards. */
+    List<Path> readBack(Predicate<Path> isNamed) {
+        return ofWork(watch.readBack(), isNamed);
+    }
+
+    private List<Path> ofWork(Set<Path> files, Predicate<Path> isNamed) {
+        return files.stream()
                 .filter(file ->
                         mayBeReadByWork(file) && isData(file) && !isNamed.test(file) && !FileDigests.isDatabase(file))
                 .sorted()

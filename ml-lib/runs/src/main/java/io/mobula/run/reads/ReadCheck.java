@@ -23,9 +23,6 @@ import java.util.stream.Collectors;
  * <p>Thread safety: one thread.
  */
 public final class ReadCheck {
-    /** The digest of a file that has changed after the step read it. No contents have it, so the step runs again. */
-    static final String EDITED = "edited";
-
     private final FileDigests digests;
     private final Map<Read, String> known = new HashMap<>();
 
@@ -57,9 +54,7 @@ public final class ReadCheck {
      * differs: to a running step that watches their folder, they would look like inputs.
      */
     public List<String> changes(List<Read> reads, ProjectDigests project) {
-        Map<Boolean, List<Read>> byIsOutput = reads.stream()
-                .collect(Collectors.partitioningBy(
-                        read -> read.kind() == Kind.WRITTEN && !read.digest().equals(EDITED)));
+        Map<Boolean, List<Read>> byIsOutput = reads.stream().collect(Collectors.partitioningBy(Read::isOutput));
         List<String> ofInputs = phrases(byIsOutput.getOrDefault(false, List.of()), project);
         return ofInputs.isEmpty() ? phrases(byIsOutput.getOrDefault(true, List.of()), project) : ofInputs;
     }
@@ -105,11 +100,11 @@ public final class ReadCheck {
     public static Optional<String> phrase(Read read, String digest) {
         if (digest.equals(read.digest())) return Optional.empty();
         String path = read.path();
-        if (read.digest().equals(EDITED)) return Optional.of("the file " + path + " has changed while the step ran");
+        if (read.isEdited()) return Optional.of("the file " + path + " has changed while the step ran");
         String change = digest.isEmpty() ? " is gone" : read.digest().isEmpty() ? " is new" : " has changed";
         return Optional.of(
                 switch (read.kind()) {
-                    case DECLARED, CONTENTS, UNOPENED ->
+                    case DECLARED, CONTENTS, UNOPENED, READ_BACK ->
                         (new File(path).isDirectory() ? "the folder " : "the file ") + path + change;
                     case NAMES -> "the folder " + path + (digest.isEmpty() ? change : " has other files");
                     case WRITTEN -> "its output " + path + change;

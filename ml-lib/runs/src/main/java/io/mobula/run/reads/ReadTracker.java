@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,7 +51,12 @@ public final class ReadTracker implements AutoCloseable {
         /** Its outputs too, because its result is cached. */
         ALL,
         /** The inputs of a trial or a rank. A needless one would stop its program, so further types of files do not count. */
-        OF_LONG_WORK
+        OF_LONG_WORK;
+
+        /** Whether it matters that an input changes during the attempt. */
+        boolean seesEdits() {
+            return this == INPUTS || this == ALL;
+        }
     }
 
     /** Bounds the size of the records, each of which has all reads. */
@@ -150,14 +156,14 @@ public final class ReadTracker implements AutoCloseable {
     /** Names the paths in the texts of Java work, and watches its project. Call it once, after {@link #nameInValue}. */
     public synchronized void nameInJava(JavaPaths paths, Predicate<Path> isSkipped) {
         // The search for paths has read small files that the values name, and they may be outputs.
-        if (need == Need.ALL) named.values().forEach(one -> one.watch().ifPresent(ReadWatch::forgetOrder));
+        if (need.seesEdits()) named.values().forEach(one -> one.watch().ifPresent(ReadWatch::forgetOrder));
         // The program of long work has counted the paths that the code reads. A needless input would stop it.
         boolean isLong = need == Need.OF_LONG_WORK;
         if (!isLong) paths.read().forEach(this::name);
         for (Path path : paths.likely())
             if (!isSkipped.test(path)) name(path, isLong ? Counts.OPENED_FILES : Counts.ALL);
         for (Path path : paths.possible()) if (!isSkipped.test(path)) name(path, Counts.OPENED_FILES);
-        if (need == Need.INPUTS || need == Need.ALL) {
+        if (need.seesEdits()) {
             paths.awaited().forEach(this::name);
             paths.addresses().forEach(this::noteClients);
         }
@@ -293,19 +299,31 @@ public final class ReadTracker implements AutoCloseable {
         });
         mayBeCreated.forEach(this::noteReturned);
         for (Path path : returned) if (!named.containsKey(path)) found.add(NamedPath.written(path));
-        found.removeIf(read -> read.kind() == Kind.WRITTEN && logs.contains(read.path()));
+        if (need.seesEdits())
+            for (Path file : changed(NamedPath::readBack, ProjectReads::readBack)) {
+                found.remove(NamedPath.written(file));
+                found.add(NamedPath.output(Kind.READ_BACK, file));
+            }
+        else found.removeIf(Read::isEdited);
+        found.removeIf(read -> read.isOutput() && logs.contains(read.path()));
         if (partition.isEmpty()) joinNeighbours(found);
         if (found.stream().filter(Read::isInput).count() > MAX_READS) unseen.add(TOO_MANY);
         var reads = new ArrayList<Read>();
         List<Read> kept = found.stream()
-                .sorted(Comparator.comparing(read -> !read.isInput()))
+                .sorted(Comparator.comparing((Read read) -> !read.isInput())
+                        .thenComparing(read -> read.kind() != Kind.READ_BACK))
                 .limit(MAX_READS)
                 .map(read -> need == Need.OF_LONG_WORK ? ofLongWork(read) : read)
                 .toList();
         for (Read read : kept) if (read.isInput()) withDigest(read).ifPresent(reads::add);
         // This order notices an edit during the hashing of an input, and does not take that of an output for a read.
-        if (need == Need.ALL)
-            firstEdited().ifPresent(file -> reads.add(NamedPath.written(file).withDigest(ReadCheck.EDITED)));
+        if (need.seesEdits())
+            Stream.concat(
+                            edited.stream(),
+                            changed(one -> one.readEarly(values.storage()), ProjectReads::edited).stream())
+                    .distinct()
+                    .limit(NamedPath.MAX_SINGLE_FILES)
+                    .forEach(file -> reads.add(NamedPath.edited(file)));
         for (Read read : kept) if (!read.isInput()) withDigest(read).ifPresent(reads::add);
         return new StepReads(reads, List.copyOf(unseen));
     }
@@ -318,15 +336,22 @@ public final class ReadTracker implements AutoCloseable {
                 : typed;
     }
 
-    private Optional<Path> firstEdited() {
+    private interface Finder {
+        List<Path> in(NamedPath named) throws IOException;
+    }
+
+    /** The files that the finders give for the named paths and for the project, without logs. */
+    private List<Path> changed(Finder ofNamed, BiFunction<ProjectReads, Predicate<Path>, List<Path>> ofProject) {
+        var files = new ArrayList<Path>();
         for (NamedPath one : named.values())
             try {
-                edited.addAll(one.edited());
+                files.addAll(ofNamed.in(one));
             } catch (IOException unreadable) {
                 unseen.add(unreadable(one.path()));
             }
-        project.ifPresent(watched -> edited.addAll(watched.edited(isNamed())));
-        return edited.stream().findFirst();
+        project.ifPresent(watched -> files.addAll(ofProject.apply(watched, isNamed())));
+        files.removeIf(file -> logs.contains(file.toString()));
+        return files;
     }
 
     /** Takes a file of the project, and says whether it is left to the rules for named paths. */
@@ -341,7 +366,7 @@ public final class ReadTracker implements AutoCloseable {
     /** Replaces many files of one type in one folder by all files of that type there. */
     private static void joinNeighbours(Set<Read> reads) {
         Map<Read, List<Read>> groups = reads.stream()
-                .filter(read -> read.kind() == Kind.CONTENTS && read.types().isEmpty())
+                .filter(read -> read.kind() == Kind.CONTENTS && read.types().isEmpty() && !read.isEdited())
                 .filter(read -> !FileTree.isHidden(Path.of(read.path())) && Files.isRegularFile(Path.of(read.path())))
                 .collect(Collectors.groupingBy(NamedPath::withNeighbours, LinkedHashMap::new, Collectors.toList()));
         groups.forEach((all, files) -> {
@@ -352,7 +377,7 @@ public final class ReadTracker implements AutoCloseable {
     }
 
     private Optional<Read> withDigest(Read read) {
-        if (read.kind() == Kind.OF_PROJECT || (read.kind() == Kind.WRITTEN && need != Need.ALL))
+        if (read.kind() == Kind.OF_PROJECT || read.isEdited() || (read.kind() == Kind.WRITTEN && need != Need.ALL))
             return Optional.of(read);
         Path path = Path.of(read.path());
         try {

@@ -137,6 +137,43 @@ class NamedFilesTest extends FileTests {
         assertEquals(List.of(), status().reasons());
     }
 
+    /** Each command plays the editor once. A write through a hard link is not reported, like one from another machine. */
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @ValueSource(
+            strings = {
+                "cat DATA/in/a.csv >DATA/copy.txt; ONCE echo 2 >DATA/in/a.csv",
+                "cat DATA/in/a.csv >DATA/copy.txt; ONCE sed -i s/1/2/ DATA/in/a.csv",
+                "cat DATA/in/*.csv >DATA/copy.txt; ONCE echo 2 >$(echo DATA/in/*.csv)",
+                "cat DATA/in/*.csv >DATA/copy.txt; cd DATA/in; ONCE echo 2 >b.csv",
+                "cat DATA/in/a.csv >DATA/copy.txt; cd DATA/other; ONCE echo 2 >link.db"
+            })
+    void anAssetIsStaleAfterAnEditDuringItsStep(String code) throws Exception {
+        for (String name : List.of("in", "other")) Files.createDirectory(folder.resolve(name));
+        Files.createLink(folder.resolve("other/link.db"), write("in/a.csv", "1\n"));
+        apply(code.replace("ONCE", "! mkdir DATA/once || ") + "; true");
+        Assets.on(mobula).refresh("copy");
+        assertContains("has changed while the step ran", status().reasons().toString());
+
+        Assets.on(mobula).refresh("copy");
+        assertContains("2", Files.readString(folder.resolve("copy.txt")));
+        assertEquals(List.of(), status().reasons());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anInputThatIsEditedJustBeforeItsUseStillCounts() throws Exception {
+        write("rate.txt", "1");
+        write("copy.txt", "old");
+        apply("echo 2 >DATA/rate.txt; cp DATA/rate.txt DATA/copy.txt");
+        Assets.on(mobula).refresh("copy");
+        write("copy.txt", "an output does not count");
+        assertEquals(List.of(), status().reasons());
+
+        write("rate.txt", "3");
+        assertContains("rate.txt has changed", status().reasons().toString());
+    }
+
     @Test
     void manyFilesFitIntoTheRecordsOfManyAssets() throws Exception {
         Files.createDirectory(folder.resolve("in"));
@@ -227,10 +264,13 @@ class NamedFilesTest extends FileTests {
     }
 
     private void applyCopy(String more) {
+        apply("cp DATA/rate.txt DATA/copy.txt" + more);
+    }
+
+    private void apply(String shell) {
         Path file = write(
                 "w.yaml",
-                "name: w\nsteps:\n  a:\n    produces: copy\n    shell: cp %1$s/rate.txt %1$s/copy.txt%2$s"
-                        .formatted(folder, more));
+                "name: w\nsteps:\n  a:\n    produces: copy\n    shell: " + shell.replace("DATA", folder.toString()));
         assertEquals(0, command(() -> mobula, "apply", file).exitCode());
     }
 
