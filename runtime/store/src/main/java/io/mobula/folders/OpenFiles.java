@@ -1,19 +1,17 @@
 package io.mobula.folders;
 
+import static io.mobula.api.spi.OpenDescriptors.APPENDS;
+import static io.mobula.api.spi.OpenDescriptors.LOCKS;
+import static io.mobula.api.spi.OpenDescriptors.WRITES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.OpenDescriptors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,20 +21,13 @@ import java.util.stream.Stream;
  * use it.
  */
 final class OpenFiles {
-    private static final int WRITES = 03;
-    private static final int APPENDS = 02000;
-    private static final int LOCKS = 1 << 30;
-    private static final Pattern FLAGS = Pattern.compile("flags:\\s*(\\d+)");
     private static final Duration LOCK_LIMIT = Duration.ofSeconds(1);
     private static final Duration LOCK_POLL = Duration.ofMillis(20);
 
     private final Path root;
     private final boolean hasProc;
 
-    /** By the keys of the files. The kernel calls a file deleted once another has had its name, even for a moment. */
-    private final Map<Object, Integer> flags = new HashMap<>();
-
-    private boolean isRead;
+    private Optional<OpenDescriptors> open = Optional.empty();
     private Duration waited = Duration.ZERO;
 
     OpenFiles(Path root) {
@@ -66,8 +57,7 @@ final class OpenFiles {
             if (waited.compareTo(LOCK_LIMIT) >= 0) return true;
             LockSupport.parkNanos(LOCK_POLL.toNanos());
             waited = waited.plus(LOCK_POLL);
-            flags.clear();
-            isRead = false;
+            open = Optional.empty();
         }
         return false;
     }
@@ -77,55 +67,16 @@ final class OpenFiles {
     }
 
     private Optional<Integer> flagsOf(String path) {
-        Optional<Object> key = keyOf(root.resolve(path));
-        if (key.isPresent() && !isRead) {
-            if (hasProc) readProc();
-            else askLsof();
-            isRead = true;
-        }
-        return key.map(flags::get);
-    }
-
-    private static Optional<Object> keyOf(Path file) {
-        try {
-            return Optional.of(Files.readAttributes(file, BasicFileAttributes.class))
-                    .filter(BasicFileAttributes::isRegularFile)
-                    .map(BasicFileAttributes::fileKey);
-        } catch (IOException gone) {
-            return Optional.empty();
-        }
-    }
-
-    private void add(Path file, int found) {
-        keyOf(file).ifPresent(key -> flags.merge(key, found, (one, other) -> one | other));
-    }
-
-    private void readProc() {
-        for (Path process : numbered(Path.of("/proc")))
-            for (Path descriptor : numbered(process.resolve("fd"))) {
-                try {
-                    if (!Files.readSymbolicLink(descriptor).startsWith(root)) continue;
-                    String facts = Files.readString(process.resolve("fdinfo").resolve(descriptor.getFileName()));
-                    Matcher found = FLAGS.matcher(facts);
-                    if (found.find())
-                        add(descriptor, Integer.parseInt(found.group(1), 8) | (facts.contains("lock:") ? LOCKS : 0));
-                } catch (IOException closedMeanwhile) {
-                    // Then it is not open.
-                }
-            }
-    }
-
-    /** Empty for a process that has ended, or that belongs to another user. */
-    private static List<Path> numbered(Path folder) {
-        return Stream.ofNullable(folder.toFile().list())
-                .flatMap(Stream::of)
-                .filter(name -> Character.isDigit(name.charAt(0)))
-                .map(folder::resolve)
-                .toList();
+        Path file = root.resolve(path);
+        if (!Files.isRegularFile(file)) return Optional.empty();
+        if (open.isEmpty())
+            open = Optional.of(hasProc ? OpenDescriptors.inProc(known -> known.startsWith(root)) : askLsof());
+        return open.get().flagsOf(file);
     }
 
     /** The parent of this process may be the Python program. Each line of the answer begins with the letter of its field. */
-    private void askLsof() {
+    private OpenDescriptors askLsof() {
+        var listed = new OpenDescriptors();
         ProcessHandle top = ProcessHandle.current()
                 .parent()
                 .filter(parent -> parent.pid() > 1)
@@ -141,10 +92,11 @@ final class OpenFiles {
                 if (line.startsWith("f")) found = 0;
                 else if (line.equals("aw") || line.equals("au")) found |= WRITES;
                 else if (line.matches("l[rRwWuU]")) found |= LOCKS;
-                else if (line.startsWith("n" + root + "/")) add(Path.of(line.substring(1)), found);
+                else if (line.startsWith("n" + root + "/")) listed.add(Path.of(line.substring(1)), found);
             }
         } catch (IOException noTool) {
             // Then nothing is known to be open.
         }
+        return listed;
     }
 }
