@@ -2,6 +2,7 @@ package io.mobula.api.spi;
 
 import io.mobula.api.Mobula;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,9 @@ public interface CommandProvider {
 
         /** A session with the selected cluster. The first call connects; the tool closes the session at the end. */
         Mobula mobula();
+
+        /** Lets the nodes copy this folder, in place of any earlier one. Call it before {@link #mobula} and {@link #another}. */
+        default void offer(Path folder) {}
 
         /**
          * Adds a change that the command has made to the cluster's audit log. Does nothing for an embedded session.

@@ -13,6 +13,7 @@ import io.mobula.api.TaskContext;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -164,6 +165,11 @@ public interface MobulaProvider {
     /** Like {@link #connect}, but the program has a store as in {@link #embeddedWithStore}, of the default size. */
     default Mobula connectWithStore(ConnectOptions options, FileOffer files) {
         throw new UnsupportedOperationException("This runtime is older than its libraries");
+    }
+
+    /** Like {@link #connect}, for a command whose work needs the files of a folder. */
+    default Mobula connectWithFolder(ConnectOptions options, Path folder) {
+        return connect(options);
     }
 
     /** The files of the program whose work runs on this thread, or in this executor. Empty if it is embedded or offers none, or if no node has kept them. */

@@ -21,9 +21,6 @@ public final class ThisProgram {
     /** A system property: true if {@code mobula run} has started the program, whose files then travel. */
     public static final String IS_LAUNCHED = "io.mobula.program.launched";
 
-    /** A system property: a folder that a library's work needs. It travels if it is set before the program connects. */
-    public static final String NEEDED_FOLDER = "io.mobula.program.folder";
-
     private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
 
     private static final Deque<Runnable> RESETS_OF_ALL = new ConcurrentLinkedDeque<>();

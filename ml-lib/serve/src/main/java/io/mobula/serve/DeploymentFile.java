@@ -186,6 +186,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
     /** Deploys these entries in the order of the file, and leaves them running. */
     @Override
     public void deploy(List<String> names, CommandProvider.Terminal terminal) {
+        offerFolder(terminal);
         withClasses(() -> deployEntries(names, terminal.mobula(), terminal, Lifetime.KEPT));
     }
 
@@ -194,8 +195,13 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         if (listen.isEmpty() && !terminal.hasCluster())
             throw new IllegalArgumentException(
                     "No client could reach the deployments. Add `listen: {port: 8000}` to the file");
+        offerFolder(terminal);
         withClasses(() -> deployEntries(
                 names, terminal.hasCluster() ? terminal.mobula() : terminal.embedded(), terminal, Lifetime.COMMAND));
+    }
+
+    private void offerFolder(CommandProvider.Terminal terminal) {
+        readers.forEach(reader -> reader.neededFolder().ifPresent(terminal::offer));
     }
 
     private void withClasses(Runnable action) {

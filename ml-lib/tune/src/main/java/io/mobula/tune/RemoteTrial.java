@@ -258,6 +258,11 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
     }
 
     @Override
+    public boolean keepsFiles() {
+        return assignment.watched().isPresent(); // only a saved sweep asks which files its trials use
+    }
+
+    @Override
     public void keepFiles(Map<String, Path> files) throws IOException {
         sendFiles(new SweepRequest.KeepFiles(Optional.empty()));
         sendFiles(new SweepRequest.KeepFiles(

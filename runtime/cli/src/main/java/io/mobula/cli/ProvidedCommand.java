@@ -5,6 +5,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.Providers;
 import io.mobula.cli.job.Interrupts;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;
@@ -91,6 +92,7 @@ final class ProvidedCommand implements Callable<Integer> {
 
         private final List<ProvidedTerminal> others = new ArrayList<>();
         private Optional<Mobula> session = Optional.empty();
+        private Optional<Path> offered = Optional.empty();
         private boolean isEmbedded;
 
         ProvidedTerminal(Optional<ProjectName> project) {
@@ -105,6 +107,7 @@ final class ProvidedCommand implements Callable<Integer> {
         @Override
         public ProvidedTerminal another(Optional<ProjectName> other) {
             others.add(new ProvidedTerminal(other.or(() -> project)));
+            others.getLast().offered = offered;
             return others.getLast();
         }
 
@@ -147,11 +150,20 @@ final class ProvidedCommand implements Callable<Integer> {
         }
 
         @Override
+        public void offer(Path folder) {
+            offered = Optional.of(folder);
+        }
+
+        @Override
         public Mobula mobula() {
+            if (session.isPresent()) return session.get();
             // Standard output is for the command's result, and lines of tasks could arrive until the session closes.
-            if (session.isEmpty())
-                session = Optional.of(Mobula.connect(
-                        inProject(cluster.connectOptions()).withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES)));
+            ConnectOptions options =
+                    inProject(cluster.connectOptions()).withTaskOutput(ConnectOptions.TaskOutput.LEFT_ON_NODES);
+            session = Optional.of(
+                    offered.isEmpty()
+                            ? Mobula.connect(options)
+                            : Providers.get().connectWithFolder(options, offered.get()));
             return session.get();
         }
 

@@ -66,17 +66,22 @@ import org.jspecify.annotations.Nullable;
 public final class RuntimeProvider implements MobulaProvider {
     @Override
     public Mobula connect(ConnectOptions options) {
-        return connect(options, Optional.empty(), Optional.empty());
+        return connect(options, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    @Override
+    public Mobula connectWithFolder(ConnectOptions options, Path folder) {
+        return connect(options, Optional.empty(), Optional.empty(), Optional.of(folder));
     }
 
     @Override
     public Mobula connectWithStore(ConnectOptions options, Bytes storeSize) {
-        return connect(options, Optional.of(storeSize), Optional.empty());
+        return connect(options, Optional.of(storeSize), Optional.empty(), Optional.empty());
     }
 
     @Override
     public Mobula connectWithStore(ConnectOptions options, FileOffer files) {
-        return connect(options, Optional.of(Bytes.of(0)), Optional.of(files));
+        return connect(options, Optional.of(Bytes.of(0)), Optional.of(files), Optional.empty());
     }
 
     @Override
@@ -91,7 +96,8 @@ public final class RuntimeProvider implements MobulaProvider {
     }
 
     /** @param sharedStore the size of a store that other processes can map; empty for a program without one */
-    private static Mobula connect(ConnectOptions options, Optional<Bytes> sharedStore, Optional<FileOffer> files) {
+    private static Mobula connect(
+            ConnectOptions options, Optional<Bytes> sharedStore, Optional<FileOffer> files, Optional<Path> needed) {
         if (Sessions.inTask()) return sessionOfTask(options);
         Map<String, String> environment = System.getenv();
         if (options.nodeAddress().isEmpty()) MisspeltVariables.refuseIn(environment);
@@ -116,7 +122,7 @@ public final class RuntimeProvider implements MobulaProvider {
                     () -> sharedStore.isPresent()
                             ? ProgramStore.open(sharedStore.get(), folder)
                             : ObjectStore.ofDriver(Defaults.storeCapacity(), ProgramStore.ARENAS),
-                    OfferedFiles.settings(files, folder));
+                    OfferedFiles.settings(files, needed, folder));
         JobShare inProject = jobShare.in(project.orElse(ProjectName.DEFAULT));
         Mobula embedded = sharedStore.isPresent() && options.mode() != ConnectOptions.Mode.STRICT
                 ? EmbeddedBoot.openWithStore(Resources.none(), sharedStore.get(), inProject, folder)

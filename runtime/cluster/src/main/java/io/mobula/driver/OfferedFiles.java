@@ -35,12 +35,11 @@ public record OfferedFiles(
      * Empty if no files travel, as for an application that connects by itself.
      *
      * @param given the offer of a program in another language
+     * @param needed the folder that a command offers
      */
-    public static Optional<FileServer.Settings> settings(Optional<FileOffer> given, Path mobulaFolder) {
+    public static Optional<FileServer.Settings> settings(
+            Optional<FileOffer> given, Optional<Path> needed, Path mobulaFolder) {
         boolean isLaunched = given.isPresent() || Boolean.getBoolean(ThisProgram.IS_LAUNCHED);
-        Optional<Path> needed = Optional.ofNullable(System.getProperty(ThisProgram.NEEDED_FOLDER))
-                .filter(_ -> !isLaunched)
-                .map(Path::of);
         // A node deletes the folder of a submitted job, so lasting work needs a copy.
         FileOffer.Mode ofNeeded = System.getenv("MOBULA_JOB") == null ? FileOffer.Mode.ON : FileOffer.Mode.COPY;
         FileOffer.Mode mode = FileOffer.Mode.in(System.getenv())

@@ -144,7 +144,7 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
 
     /** Deletes the folders that nobody has used for a long time, and those whose builder has died. */
     private void evict() throws IOException {
-        for (Path folder : ProjectFiles.entries(root)) {
+        for (Path folder : ProjectListing.entries(root)) {
             if (!folder.getFileName().toString().matches("(code|environment)-\\p{XDigit}+") || !isUnused(folder))
                 continue;
             Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));

@@ -96,10 +96,10 @@ public record PackedProject(String code, Environment environment, List<String> p
         try {
             Surroundings around = Surroundings.of(project, variables);
             SortedMap<String, Archive.File> files =
-                    ProjectFiles.read(project, leftOut, around.ignored(), System.err::println);
+                    ProgramPack.filesOfNamed(project, leftOut, around.ignored(), System.err::println);
             return new Draft(project, project, files, InstalledPackages.NONE).finish(interpreter, variables, program);
         } catch (IOException failure) {
-            throw ProjectFiles.refusal(project, failure.toString());
+            throw ProjectListing.refusal(project, failure.toString());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new PythonException(
@@ -256,6 +256,12 @@ public record PackedProject(String code, Environment environment, List<String> p
     @Override
     public PackedProject withPreload(List<String> modules) {
         return new PackedProject(code, environment, modules, archive);
+    }
+
+    /** The folder that a command must offer to the nodes, if a named project has files that the archive lacks. */
+    public Optional<Path> neededFolder() {
+        return Optional.ofNullable(files().get(LargeFiles.FILE))
+                .map(list -> Path.of(LargeFiles.read(list).folder()));
     }
 
     /** The same files, for this interpreter of a node. */

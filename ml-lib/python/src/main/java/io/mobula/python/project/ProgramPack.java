@@ -1,121 +1,108 @@
 package io.mobula.python.project;
 
-import io.mobula.api.spi.IgnoreRules;
-import io.mobula.api.spi.ProgramRoot;
 import io.mobula.python.PythonException;
+import io.mobula.python.project.DataItem.Size;
+import io.mobula.python.project.ProjectListing.Found;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Makes the fixed copy of a running program's project (ADR 145). Its archive has the code and the small files. A
- * {@link ProjectLayout} lists the others.
+ * Makes the fixed copy of a project, for every way to start work (ADR 145). Its archive has the code and the smallest other
+ * files. The work gets the larger ones from the project's folder.
  */
 public final class ProgramPack {
-    private static final long MAX_ARCHIVED_BYTES = 16 << 20;
-    private static final int MAX_ARCHIVED_FILES = 5_000;
-    private static final int MAX_FILES_OF_FOLDER = 10_000;
+    /** A Python program always offers its folder, and packs it anew for each sweep, run or deployment. */
+    private static final Size SAVED_OF_PROGRAM = new Size(16 << 20, 5_000);
+
+    /** The run of a trigger has no folder to ask. */
+    private static final Size SAVED_OF_NAMED = new Size(64 << 20, ProjectListing.MAX_NAMED_FILES);
+
+    /** These are saved before any data, because they are needed where the work is checked and its packages are built. */
+    private static final Pattern LIKE_CODE = Pattern.compile("\\.(mobula|git).*|.*\\.(py|ipynb|whl)");
 
     /**
-     * The real paths of a project on this machine.
+     * The paths of a project on this machine.
      *
      * @param code the folder of the script
      */
     public record Places(Path top, Path working, Path code, List<Path> imports) {
-        private String relative(Path path) {
+        String relative(Path path) {
             return path.startsWith(top) ? top.relativize(path).toString() : "";
         }
 
-        private boolean needs(Path folder) {
+        boolean needs(Path folder) {
             return Stream.concat(Stream.of(working, code), imports.stream()).anyMatch(one -> one.startsWith(folder));
         }
     }
 
-    private record Found(ProjectLayout.DataFile file, boolean isFolder, boolean isPrivate) {
-        boolean isCode() {
-            return file.path().endsWith(".py") && !isPrivate;
-        }
-
-        boolean namesPackages() {
-            return Requirements.FILES.contains(file.path().substring(file.path().lastIndexOf('/') + 1));
-        }
-    }
+    /** @param data the files that the archive lacks */
+    private record Parts(SortedMap<String, Archive.File> files, List<ProjectLayout.DataFile> data) {}
 
     private final Places places;
-    private final Set<Path> leftOut;
+    private final ProjectListing listing;
     private final InstalledPackages installed;
-    private final boolean holdsOtherThings;
-    private final List<Found> found = new ArrayList<>();
-    private final List<String> sharedFolders = new ArrayList<>();
-    private final Set<Path> openFolders = new HashSet<>();
 
     /**
+     * Lists the project of a running Python program.
+     *
+     * @param places real paths
      * @param leftOut the files that travel in another way
      * @param installed its versions hold where the requirements leave a choice
      */
     public ProgramPack(Places places, Set<Path> leftOut, InstalledPackages installed) throws IOException {
         this.installed = installed;
         this.places = places;
-        this.leftOut = leftOut;
-        holdsOtherThings = ProgramRoot.isShared(places.top);
-        addFolder(places.top, IgnoreRules.above(places.top), Integer.MAX_VALUE);
+        listing = ProjectListing.ofProgram(places, leftOut);
     }
 
-    /** Stops when the list has more than {@code limit} entries. */
-    private void addFolder(Path folder, IgnoreRules outer, int limit) throws IOException {
-        Path real = folder.toRealPath();
-        if (!Files.isReadable(folder) || !openFolders.add(real)) return;
-        IgnoreRules rules = outer.within(folder);
-        boolean isCrowded = holdsOtherThings && folder.equals(places.top);
-        for (Path entry : ProjectFiles.entries(folder)) {
-            if (found.size() > limit) break;
-            String name = entry.getFileName().toString();
-            if (leftOut.contains(entry) || name.startsWith(isCrowded ? "." : ".mobula-")) continue;
-            boolean isFolder = Files.isDirectory(entry);
-            IgnoreRules.Verdict verdict = rules.judge(entry, isFolder);
-            if (verdict == IgnoreRules.Verdict.EXCLUDED) continue;
-            boolean isPrivate = verdict == IgnoreRules.Verdict.NEEDS_CONSENT;
-            if (isFolder) addInner(entry, rules, isPrivate, limit);
-            else if (Files.isRegularFile(entry)) add(entry, isPrivate || (isCrowded && !name.endsWith(".py")));
+    /**
+     * The files of a folder or a script that a YAML file or a Java program has named. Up to the limit, they depend only on
+     * names and contents, so each checkout gives the same version of a workflow.
+     *
+     * @param notUploaded the ignored paths that were left out before the folder came here
+     */
+    static SortedMap<String, Archive.File> filesOfNamed(
+            Path project, Set<Path> leftOut, List<String> notUploaded, Consumer<String> notes) throws IOException {
+        ProjectListing listing = ProjectListing.ofNamed(project, leftOut, List.of());
+        Parts parts = split(listing.places, listing.found.stream().filter(one -> !one.isPrivate()), SAVED_OF_NAMED);
+        IgnoredList.note(listing).ifPresent(notes);
+        if (!parts.data.isEmpty()) parts.files.putAll(LargeFiles.entries(listing.places.top, parts.data, notes));
+        var ignored = new ArrayList<>(notUploaded);
+        ignored.addAll(IgnoredList.entries(listing));
+        if (!ignored.isEmpty()) parts.files.put(IgnoredList.FILE, IgnoredList.toFile(ignored));
+        return parts.files;
+    }
+
+    private static Parts split(Places places, Stream<Found> found, Size limit) throws IOException {
+        var parts = new Parts(new TreeMap<>(), new ArrayList<>());
+        Comparator<Found> order = Comparator.<Found, Boolean>comparing(
+                        one -> !LIKE_CODE.matcher(one.path()).matches())
+                .thenComparingLong(one -> one.file().sizeBytes());
+        Size left = limit;
+        for (Found one : found.sorted(order).toList()) {
+            Path path = places.top.resolve(one.path());
+            var size = new Size(one.file().sizeBytes(), 1);
+            boolean namesPackages = Requirements.FILES.contains(String.valueOf(path.getFileName()))
+                    && places.code.startsWith(path.resolveSibling(""));
+            if (one.isFolder()) parts.files.put(one.path() + "/", Archive.FOLDER);
+            else if (namesPackages || (!one.isPrivate() && (one.path().endsWith(".py") || left.holds(size)))) {
+                parts.files.put(one.path(), new Archive.File(Files.readAllBytes(path), Files.isExecutable(path)));
+                left = left.minus(size);
+            } else parts.data.add(one.file());
         }
-        openFolders.remove(real);
-    }
-
-    /** Only an outermost folder of data is shared, because a walk through a folder does not follow the links in it. */
-    private void addInner(Path folder, IgnoreRules rules, boolean isPrivate, int limit) throws IOException {
-        boolean mayShare =
-                limit == Integer.MAX_VALUE && !places.needs(folder) && !Files.exists(folder.resolve("__init__.py"));
-        int before = found.size();
-        int ownLimit = mayShare ? before + (holdsOtherThings ? 0 : MAX_FILES_OF_FOLDER) : limit;
-        add(folder, isPrivate);
-        addFolder(folder, rules, ownLimit);
-        if (!mayShare || found.size() <= ownLimit) return;
-        found.subList(before, found.size()).clear();
-        sharedFolders.add(places.relative(folder));
-    }
-
-    private void add(Path entry, boolean isPrivate) throws IOException {
-        try {
-            BasicFileAttributes facts = Files.readAttributes(entry, BasicFileAttributes.class);
-            found.add(new Found(
-                    ProjectLayout.DataFile.of(places.relative(entry), facts),
-                    facts.isDirectory(),
-                    isPrivate || !Files.isReadable(entry)));
-        } catch (NoSuchFileException deleted) {
-            // Running work has removed it since the listing.
-        }
+        return parts;
     }
 
     /**
@@ -153,20 +140,8 @@ public final class ProgramPack {
      */
     public PackedProject pack(Optional<String> interpreter, Map<String, byte[]> own)
             throws IOException, InterruptedException {
-        var files = new TreeMap<String, Archive.File>();
-        var data = new ArrayList<ProjectLayout.DataFile>();
-        long bytes = 0;
-        for (Found one : found.stream()
-                .sorted(Comparator.comparingLong(each -> each.file.sizeBytes()))
-                .toList()) {
-            Path path = places.top.resolve(one.file.path());
-            if (!one.isPrivate && !one.isFolder) bytes += one.file.sizeBytes();
-            boolean fits = !one.isPrivate && bytes <= MAX_ARCHIVED_BYTES && files.size() < MAX_ARCHIVED_FILES;
-            if (one.isFolder) files.put(one.file.path() + "/", Archive.FOLDER);
-            else if (fits || one.isCode() || (one.namesPackages() && places.code.startsWith(path.resolveSibling(""))))
-                files.put(one.file.path(), new Archive.File(Files.readAllBytes(path), Files.isExecutable(path)));
-            else data.add(one.file);
-        }
+        Parts parts = split(places, listing.found.stream(), SAVED_OF_PROGRAM);
+        SortedMap<String, Archive.File> files = parts.files;
         Path packages = interpreter.isPresent() ? places.top : packagesFolder(files);
         List<String> imports = places.imports.stream()
                 .filter(one -> one.startsWith(places.top))
@@ -179,8 +154,8 @@ public final class ProgramPack {
                                 places.relative(places.working),
                                 imports,
                                 places.relative(packages),
-                                data,
-                                sharedFolders)
+                                parts.data,
+                                listing.sharedFolders)
                         .toFile());
         return new PackedProject.Draft(places.top, packages, files, installed)
                 .finish(interpreter, System.getenv(), ProgramEnvironment.of(own));

@@ -88,7 +88,7 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
             if (header.find()) scripts.putIfAbsent(header.group(), name);
         }
         if (scripts.size() > 1)
-            throw ProjectFiles.refusal(
+            throw ProjectListing.refusal(
                     project,
                     "the headers of "
                             + String.join(

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The JVM beside a Python client, which tells {@code mobula._client.listing} the files of each upload. So ignored files
@@ -59,11 +60,12 @@ public final class UploadLister {
 
     private static List<String> answer(Path project, List<String> excluded) {
         try {
-            ProjectFiles found = ProjectFiles.of(project, excluded);
+            ProjectListing listing = ProjectListing.ofNamed(project, Set.of(), excluded);
             var answer = new ArrayList<String>();
-            found.names().forEach(name -> answer.addAll(List.of("file", name)));
-            found.ignoredEntries().forEach(entry -> answer.addAll(List.of("ignored", entry)));
-            found.ignoredNote().ifPresent(note -> answer.addAll(List.of("note", note)));
+            for (ProjectListing.Found one : listing.found)
+                if (!one.isPrivate()) answer.addAll(List.of("file", one.path()));
+            IgnoredList.entries(listing).forEach(entry -> answer.addAll(List.of("ignored", entry)));
+            IgnoredList.note(listing).ifPresent(note -> answer.addAll(List.of("note", note)));
             Surroundings.of(project, Map.of()).requirements().stream()
                     .flatMap(file -> Requirements.FILES.stream().map(file::resolveSibling))
                     .filter(Files::isRegularFile)
@@ -75,7 +77,7 @@ public final class UploadLister {
             return List.of(
                     "refusal",
                     String.valueOf(
-                            ProjectFiles.refusal(project, failure.toString()).getMessage()));
+                            ProjectListing.refusal(project, failure.toString()).getMessage()));
         }
     }
 }

@@ -111,6 +111,11 @@ public final class PythonEntries implements EntryReader<PythonModel> {
                 Optional.of(code.codeVersion()));
     }
 
+    @Override
+    public Optional<Path> neededFolder() {
+        return source == null ? Optional.empty() : source.packed().neededFolder();
+    }
+
     private static List<YamlNode.Field> fields(YamlNode entry, String key) {
         return entry.find(key).map(YamlNode::fields).orElse(List.of());
     }

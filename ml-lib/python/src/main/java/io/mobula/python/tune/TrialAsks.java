@@ -7,7 +7,6 @@ import io.mobula.python.project.WorkerSource;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Received;
 import io.mobula.python.values.Writable;
-import io.mobula.python.worker.ProgramSource;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.train.Worker;
 import io.mobula.train.collective.Op;
@@ -44,7 +43,6 @@ final class TrialAsks implements Asks, AutoCloseable {
     private @Nullable ProcessGroup scratch;
     private @Nullable TrialFolder own;
     private Optional<String> changedSharedFile = Optional.empty();
-    private boolean keepsFiles;
     /** That of the checkpoint of the next report, if the trial has several workers. */
     private long checksum = NO_CHECKSUM;
 
@@ -85,7 +83,6 @@ final class TrialAsks implements Asks, AutoCloseable {
     /** Returns a private copy of the project. */
     Path copy(WorkerSource source) throws IOException, InterruptedException {
         own = new TrialFolder(scratchFolder().resolve("work"), source);
-        keepsFiles = source instanceof ProgramSource;
         return own.path;
     }
 
@@ -212,8 +209,8 @@ final class TrialAsks implements Asks, AutoCloseable {
         String loss =
                 PrintableText.of("The files of " + trial.id() + " are not kept, such as " + files.firstKey() + ". ");
         try {
-            if (keepsFiles && trial instanceof KeepsFiles sweep) sweep.keepFiles(files);
-            else System.err.println(loss + "Report their folder as the checkpoint, or use mobula.sweep in Python");
+            if (trial instanceof KeepsFiles sweep && sweep.keepsFiles()) sweep.keepFiles(files);
+            else System.err.println(loss + "Only a saved sweep keeps files. Add resume() to its tuner");
         } catch (IOException | RuntimeException failure) {
             System.err.println(loss + failure.getMessage()); // the exception of a stopped trial is not shown
             throw failure;

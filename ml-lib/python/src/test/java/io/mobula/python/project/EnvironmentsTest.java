@@ -209,7 +209,7 @@ class EnvironmentsTest extends ProjectFolders {
 
     private PackedProject packWithGreetInstalled() throws Exception {
         Path project = folder.resolve("ml");
-        var files = ProjectFiles.read(
+        var files = ProgramPack.filesOfNamed(
                 project, Set.of(), Surroundings.of(project, variables).ignored(), _ -> {});
         return new PackedProject.Draft(project, project, files, GREET)
                 .finish(Optional.empty(), variables, ProgramEnvironment.ofUpload(project));

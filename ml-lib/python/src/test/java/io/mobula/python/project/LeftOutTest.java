@@ -35,7 +35,7 @@ class LeftOutTest extends ProjectFolders {
             write(name, "");
         var notes = new ArrayList<String>();
 
-        var _ = ProjectFiles.read(folder, Set.of(), List.of(), notes::add);
+        var _ = ProgramPack.filesOfNamed(folder, Set.of(), List.of(), notes::add);
 
         assertEquals(1, notes.size());
         assertTrue(notes.getFirst().contains("does not get data/, lib/big.pkl, which Git"), notes.getFirst());
@@ -110,7 +110,8 @@ class LeftOutTest extends ProjectFolders {
         write(".mobula/upload/chosen", "");
         assertEquals(
                 Set.of(".gitignore", "tracked.csv"),
-                ProjectFiles.read(folder.resolve("ml"), Set.of()).keySet());
+                ProgramPack.filesOfNamed(folder.resolve("ml"), Set.of(), List.of(), _ -> {})
+                        .keySet());
     }
 
     @Test

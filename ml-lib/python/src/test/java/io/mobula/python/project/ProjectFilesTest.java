@@ -2,6 +2,7 @@ package io.mobula.python.project;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,8 +17,10 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -82,12 +85,45 @@ class ProjectFilesTest extends ProjectFolders {
     }
 
     @Test
-    void refusesHugeCodeWithItsLargestFiles() throws IOException {
-        write("a.py", "x");
-        try (var file = new RandomAccessFile(write("lib/all.whl", "").toFile(), "rw")) {
-            file.setLength(3L << 30);
+    void largeFilesComeFromTheFolderAndCountByTheirContents() throws Exception {
+        write("ml/a.py", "x");
+        assertEquals(Optional.empty(), pack("ml").neededFolder());
+        Path model = write("ml/lib/model", "");
+        try (var file = new RandomAccessFile(model.toFile(), "rw")) {
+            file.setLength(65 << 20);
         }
-        assertRefused(() -> Python.project(folder), "3,073 MiB", "lib/all.whl (3,145,728 KiB), a.py", ".mobulaignore");
+        PackedProject packed = pack("ml");
+        assertFalse(packed.files().containsKey("lib/model"));
+        assertEquals(Optional.of(folder.resolve("ml").toRealPath()), packed.neededFolder());
+
+        Path copy = folder.resolve("copy");
+        Archive.write(Archive.read(packed.archive().bytes()), copy);
+        LargeFiles.of(copy).linkInto(copy);
+        assertEquals(65 << 20, Files.size(copy.resolve("lib/model")));
+
+        Files.setLastModifiedTime(model, FileTime.fromMillis(0));
+        assertEquals(packed.inCacheKey(), pack("ml").inCacheKey());
+        try (var file = new RandomAccessFile(model.toFile(), "rw")) {
+            file.write(1);
+        }
+        assertNotEquals(packed.inCacheKey(), pack("ml").inCacheKey());
+    }
+
+    private PackedProject pack(String name) {
+        return PackedProject.of(folder.resolve(name), Optional.of("python3"), Set.of());
+    }
+
+    @Test
+    void onlyCodeTravelsFromTheHomeFolder() throws IOException {
+        Set<String> kept = Set.of("a.py", "lib/__init__.py", "lib/rates.csv", "requirements.txt");
+        for (String name : kept) write(name, "");
+        for (String name : List.of("taxes.pdf", "letters/a.py", ".bash_history")) write(name, "");
+        String home = System.setProperty("user.home", folder.toString());
+        try {
+            assertEquals(kept, names(folder));
+        } finally {
+            System.setProperty("user.home", home);
+        }
     }
 
     @Test

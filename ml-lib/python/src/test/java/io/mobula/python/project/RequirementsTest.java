@@ -3,6 +3,7 @@ package io.mobula.python.project;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,8 @@ class RequirementsTest extends ProjectFolders {
     private Optional<String> chosenAmong(String kinds) throws IOException {
         for (String kind : kinds.split(" ", -1))
             write(FILES.get(kind).getKey(), FILES.get(kind).getValue());
-        return Requirements.find(folder, ProjectFiles.read(folder, Set.of())).map(Requirements::name);
+        return Requirements.find(folder, ProgramPack.filesOfNamed(folder, Set.of(), List.of(), _ -> {}))
+                .map(Requirements::name);
     }
 
     @ParameterizedTest

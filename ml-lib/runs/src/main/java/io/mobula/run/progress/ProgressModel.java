@@ -1,5 +1,8 @@
 package io.mobula.run.progress;
 
+import io.mobula.run.log.RunData;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -23,6 +26,11 @@ public interface ProgressModel<E> {
     List<String> summary();
 
     List<Line> log();
+
+    /** Copies the files that the run keeps for its trials, each trial's into a folder of its own. Returns their paths. */
+    default List<Path> copyFiles(RunData run, Path folder) throws IOException {
+        return List.of();
+    }
 
     Class<E> entryType();
 

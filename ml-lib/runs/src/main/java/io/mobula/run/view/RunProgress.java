@@ -1,8 +1,12 @@
 package io.mobula.run.view;
 
+import io.mobula.api.spi.RunStorage;
+import io.mobula.run.log.RunData;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.record.RecordJournal;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -20,6 +24,12 @@ public record RunProgress(RecordJournal journal, String run) {
                 .map(line -> new StepLog(
                         line.subject(), line.isFailure() ? StepLog.Kind.FAILURE : StepLog.Kind.NOTICE, line.text()))
                 .toList();
+    }
+
+    /** See {@link ProgressModel#copyFiles}. */
+    public List<Path> copyFiles(RunStorage storage, Path folder) throws IOException {
+        Optional<ProgressModel<?>> model = read();
+        return model.isEmpty() ? List.of() : model.get().copyFiles(new RunData(storage, run), folder);
     }
 
     @SuppressWarnings("rawtypes") // a class literal has no type arguments

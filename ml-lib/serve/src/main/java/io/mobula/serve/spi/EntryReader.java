@@ -41,4 +41,9 @@ public interface EntryReader<A> {
      * @param folder the base of relative paths
      */
     Entry<A> read(Deployment<A> deployment, YamlNode entry, YamlNode file, Path folder);
+
+    /** A folder that the command must offer to the nodes, for the entries that were read. */
+    default Optional<Path> neededFolder() {
+        return Optional.empty();
+    }
 }

@@ -1,5 +1,6 @@
 package io.mobula.tune.progress;
 
+import io.mobula.run.log.RunData;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.Series;
@@ -10,6 +11,9 @@ import io.mobula.tune.progress.SweepUpdate.Totals;
 import io.mobula.tune.progress.SweepUpdate.TrialChanged;
 import io.mobula.tune.rank.Contender;
 import io.mobula.tune.rank.TrialOrder;
+import io.mobula.tune.state.TrialFiles;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -57,6 +61,15 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
         best().ifPresent(row -> lines.add("Best: " + row.id() + " with " + value(row) + " and " + row.config()));
         firstFailure().ifPresent(failure -> lines.add("First failure: " + failure.trial() + ": " + failure.cause()));
         return lines;
+    }
+
+    @Override
+    public List<Path> copyFiles(RunData run, Path folder) throws IOException {
+        var files = new TrialFiles(run);
+        var copied = new ArrayList<Path>();
+        for (TrialRow row : rows.values())
+            copied.addAll(TrialFiles.copy(run, files.of(row.number()), folder.resolve(row.id())));
+        return copied;
     }
 
     @Override

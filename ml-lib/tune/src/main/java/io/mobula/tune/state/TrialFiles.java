@@ -61,6 +61,10 @@ public final class TrialFiles {
                     .add(slot);
     }
 
+    public boolean isEmpty() {
+        return byTrial.isEmpty();
+    }
+
     /** The slots of a trial, the oldest first. */
     public List<String> of(int trial) {
         return byTrial.getOrDefault(trial, List.of());

@@ -75,6 +75,11 @@ record FileContext(
     }
 
     @Override
+    public void need(Path folder) {
+        reader.files().need(folder);
+    }
+
+    @Override
     public byte[] stored(String name) {
         return Objects.requireNonNull(reader.files().contents().get(storedName(name)));
     }

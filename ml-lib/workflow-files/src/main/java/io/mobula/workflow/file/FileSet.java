@@ -19,6 +19,7 @@ final class FileSet {
     private final Map<String, byte[]> contents;
     private final Map<String, byte[]> variables;
     private final List<Path> readFromDisk = new ArrayList<>();
+    private Optional<Path> neededFolder = Optional.empty();
     private long totalBytes;
 
     private FileSet(Optional<Path> origin, Map<String, byte[]> contents, Map<String, byte[]> variables) {
@@ -62,6 +63,14 @@ final class FileSet {
     /** The absolute paths of the files that were read after the main one. */
     List<Path> parts() {
         return readFromDisk.stream().skip(1).toList();
+    }
+
+    void need(Path folder) {
+        neededFolder = Optional.of(folder);
+    }
+
+    Optional<Path> neededFolder() {
+        return neededFolder;
     }
 
     /** All files that have been read. */

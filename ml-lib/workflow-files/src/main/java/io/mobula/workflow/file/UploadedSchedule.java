@@ -55,6 +55,7 @@ final class UploadedSchedule {
                 function.pools(),
                 problems.references(),
                 function.parts(),
+                function.neededFolder(),
                 function.environments());
     }
 

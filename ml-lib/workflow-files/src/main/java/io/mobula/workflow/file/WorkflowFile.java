@@ -81,6 +81,7 @@ public final class WorkflowFile {
                 reader.problems().pools(),
                 reader.problems().references(),
                 files.parts(),
+                files.neededFolder(),
                 new LoadedFile.Environments(
                         environment,
                         catalog.map(CatalogFile.Contents::environments).orElse(List.of())));

@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -19,12 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A folder for workflow files, and the command that reads them. */
 abstract class FileTests {
-    record Printed(int exitCode, String out, String err) {}
+    record Printed(int exitCode, String out, String err, List<Path> offered) {}
 
-    private record TextTerminal(PrintWriter out, PrintWriter err, Supplier<Mobula> session)
+    private record TextTerminal(PrintWriter out, PrintWriter err, Supplier<Mobula> session, List<Path> offered)
             implements CommandProvider.Terminal {
         @Override
         public void table(List<String> titles, List<List<String>> rows) {}
+
+        @Override
+        public void offer(Path folder) {
+            offered.add(folder);
+        }
 
         @Override
         public Mobula mobula() {
@@ -55,13 +61,17 @@ abstract class FileTests {
     }
 
     static Printed command(Supplier<Mobula> session, Object... arguments) {
+        return command(new WorkflowCommand(), session, arguments);
+    }
+
+    static Printed command(CommandProvider command, Supplier<Mobula> session, Object... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exitCode = new WorkflowCommand()
-                .run(
-                        List.of(arguments).stream().map(String::valueOf).toList(),
-                        new TextTerminal(new PrintWriter(out), new PrintWriter(err), session));
-        return new Printed(exitCode, out.toString(), err.toString());
+        var offered = new ArrayList<Path>();
+        int exitCode = command.run(
+                List.of(arguments).stream().map(String::valueOf).toList(),
+                new TextTerminal(new PrintWriter(out), new PrintWriter(err), session, offered));
+        return new Printed(exitCode, out.toString(), err.toString(), offered);
     }
 
     static void assertContains(String part, String text) {

@@ -3,6 +3,7 @@ package io.mobula.workflow.file;
 import io.mobula.python.Python;
 import io.mobula.python.PythonException;
 import io.mobula.python.flow.PythonFlow;
+import io.mobula.python.project.PackedProject;
 import io.mobula.run.exec.JsonCheck;
 import io.mobula.run.exec.LoadedDefinition;
 import io.mobula.workflow.Signal;
@@ -38,7 +39,8 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
     /** Imports the function. Throws {@link WorkflowFileException} if that fails. */
     static LoadedFile read(Path path) {
         String target = String.valueOf(path.getFileName()).replace(".py:", ":");
-        var flow = new PythonFlow(Python.project(path.resolveSibling("")).source(), target);
+        PackedProject project = Python.project(path.resolveSibling("")).source().packed();
+        var flow = new PythonFlow(project, target);
         PythonFlow.Description description = describe(flow);
         if (description.mistake().isPresent())
             throw refusal(description.mistake().get());
@@ -67,6 +69,7 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
                 Set.of(),
                 Set.of(),
                 List.of(),
+                project.neededFolder(),
                 LoadedFile.Environments.NONE);
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,5 +122,17 @@ class MlLintTest extends FileTests {
                                 IllegalArgumentException.class,
                                 () -> command(MlLintTest::noSession, "run", function, "--env", "test"))
                         .getMessage());
+    }
+
+    @Test
+    void aCommandOffersTheProjectOnlyIfItsFilesAreTooLargeToSave() throws IOException {
+        Path file = write("job.yaml", "{name: job, steps: {fit: {python: 'model:fit'}}}");
+        assertEquals(List.of(), command(MlLintTest::noSession, "lint", file).offered());
+        try (var data = new RandomAccessFile(folder.resolve("data").toFile(), "rw")) {
+            data.setLength(65 << 20);
+        }
+        assertEquals(
+                List.of(folder.toRealPath()),
+                command(MlLintTest::noSession, "lint", file).offered());
     }
 }

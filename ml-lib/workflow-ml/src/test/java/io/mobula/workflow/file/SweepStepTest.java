@@ -8,6 +8,8 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.run.record.DryStart;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.RunStatus;
+import io.mobula.workflow.RunsCommand;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
@@ -134,6 +136,30 @@ class SweepStepTest extends FileTests {
             repeated.retry();
             assertEquals("new", repeated.result());
         }
+    }
+
+    @Test
+    void theSweepKeepsTheFilesOfItsTrials(@TempDir Path target) throws IOException {
+        write("model.py", """
+                import pathlib
+                def fit(config):
+                    pathlib.Path("model.txt").write_text(str(config["n"]))
+                    return {"n": config["n"]}
+                """);
+        var workflow = load(
+                "{name: job, steps: {s: {sweep: {python: 'model:fit', space: {n: {choice: [4, 7]}}, search: grid, maximize: n}}}}");
+        try (Mobula mobula = connect()) {
+            Workflows.on(mobula).start(workflow, Map.of()).result();
+            String sweep = Workflows.on(mobula).list().stream()
+                    .map(RunStatus::id)
+                    .filter(id -> id.startsWith("sweep."))
+                    .findAny()
+                    .orElseThrow();
+            Printed saved = command(new RunsCommand(), () -> mobula, "artifacts", sweep, "--save", target);
+            assertEquals(2, saved.out().lines().count(), saved.toString());
+        }
+        assertEquals("4", Files.readString(target.resolve("trial-00/model.txt")));
+        assertEquals("7", Files.readString(target.resolve("trial-01/model.txt")));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Console;
 import io.mobula.run.view.RunHints;
+import io.mobula.run.view.RunProgress;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.ArtifactStatus;
 import io.mobula.workflow.Run;
@@ -44,7 +45,7 @@ record ArtifactReports(Console console, boolean json) {
                             .toList());
     }
 
-    /** Copies the artifacts that the run itself keeps, each into a folder for its step. */
+    /** Copies the artifacts that the run itself keeps, each into a folder for its step, and the files of its trials. */
     void save(RunClient client, Run<?> run, Path folder) {
         var files = new ArrayList<String>();
         for (ArtifactStatus artifact : run.artifacts()) {
@@ -60,9 +61,17 @@ record ArtifactReports(Console console, boolean json) {
             }
             files.add(file.toString());
         }
+        try {
+            new RunProgress(client.store().journal(), run.id())
+                    .copyFiles(client.storage(), folder)
+                    .forEach(file -> files.add(file.toString()));
+        } catch (IOException failure) {
+            throw new UncheckedIOException("Could not write into " + folder + ": " + failure, failure);
+        }
         if (files.isEmpty())
-            throw new IllegalArgumentException("Run " + run.id()
-                    + " keeps no notebook. Without --save, this command lists where its artifacts are");
+            throw new IllegalArgumentException(
+                    "Run " + run.id()
+                            + " keeps no notebook and no files of trials. Without --save, this command lists where its artifacts are");
         if (json) console.printJson(files);
         else files.forEach(console::print);
     }

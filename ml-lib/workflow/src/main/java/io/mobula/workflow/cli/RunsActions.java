@@ -128,7 +128,10 @@ public record RunsActions(Console console, RunsAccess access) {
     @Command(name = "artifacts", description = "List the artifacts that the steps of a run have saved.")
     void artifacts(
             @Parameters(paramLabel = "RUN", description = RUN) String id,
-            @Option(names = "--save", paramLabel = "FOLDER", description = "Copy the executed notebooks there.")
+            @Option(
+                            names = "--save",
+                            paramLabel = "FOLDER",
+                            description = "Copy the executed notebooks there, or the files of a sweep's trials.")
                     Optional<Path> folder,
             @Option(names = "--json", description = Actions.JSON) boolean json) {
         RunReports reports = connect();

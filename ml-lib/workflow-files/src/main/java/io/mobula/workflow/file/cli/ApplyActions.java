@@ -156,6 +156,9 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
                 all.stream().filter(SourceFolder::needsProject).toList();
         boolean namesAllProjects =
                 required.stream().allMatch(one -> one.manifest().project().isPresent());
+        all.stream()
+                .flatMap(folder -> folder.workflows().stream())
+                .forEach(entry -> entry.file().neededFolder().ifPresent(console.terminal()::offer));
         var sessions = new Sessions(
                 console.terminal(), required.getFirst().manifest().project().filter(_ -> namesAllProjects));
         new InnerWorkflows(all, sessions).keepRegistered().forEach(console::warn);

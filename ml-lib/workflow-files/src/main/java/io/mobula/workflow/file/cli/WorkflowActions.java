@@ -232,6 +232,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             if (files.size() < paths.size()) return WRONG_FILE;
             checkTogether(files, environment, jars.getURLs());
             if (jars.getURLs().length > 0) thread.setContextClassLoader(jars);
+            files.forEach(file -> file.neededFolder().ifPresent(console.terminal()::offer));
             return action.applyAsInt(files);
         } catch (Mistake inManifest) {
             Refusals.tell(console, inManifest);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param givenInput makes the input of a run from the JSON value that the command was given. It throws {@link
  *     IllegalArgumentException} if the value does not fit
  * @param parts its scripts and inner workflows
+ * @param neededFolder has files that its steps read, and that are too large to be stored with it
  */
 public record LoadedFile(
         Path path,
@@ -32,6 +33,7 @@ public record LoadedFile(
         Set<Pool> pools,
         Set<Reference> references,
         List<Path> parts,
+        Optional<Path> neededFolder,
         Environments environments) {
     /** The environment that the file was read with, and those that its catalog offers. */
     public record Environments(Optional<String> chosen, List<String> ofCatalog) {

@@ -24,6 +24,9 @@ public interface SourceFile {
     /** Stores bytes with the workflow, under a name that is unique within this file. */
     void store(String name, byte[] bytes);
 
+    /** Asks the command to offer a folder to the nodes, because it has files that are too large to store. */
+    void need(Path folder);
+
     /** The bytes that {@link #store} got when the file was on disk. */
     byte[] stored(String name);
 

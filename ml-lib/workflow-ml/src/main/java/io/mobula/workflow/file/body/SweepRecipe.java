@@ -3,10 +3,12 @@ package io.mobula.workflow.file.body;
 import io.mobula.api.Mobula;
 import io.mobula.api.Task;
 import io.mobula.api.spi.AddedField;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.python.PythonProject;
 import io.mobula.python.PythonTrainable;
 import io.mobula.python.tune.PlainParameters;
 import io.mobula.python.worker.FolderAddress;
+import io.mobula.run.log.RunData;
 import io.mobula.tune.Display;
 import io.mobula.tune.EarlierCheckpoint;
 import io.mobula.tune.Result;
@@ -15,15 +17,18 @@ import io.mobula.tune.SavedFolder;
 import io.mobula.tune.SweepException;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.progress.SweepProgress;
+import io.mobula.tune.state.TrialFiles;
 import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Sources;
+import io.mobula.workflow.library.FoundRun;
 import io.mobula.workflow.library.NamedRun;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +113,7 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
 
     private static Map<String, @Nullable Object> result(
             String name, Results<Map<String, Object>, Map<String, Object>> results) {
+        runId(name).ifPresent(SweepRecipe::noteFiles);
         Result<Map<String, Object>, Map<String, Object>> best = results.best();
         var result = new LinkedHashMap<String, @Nullable Object>();
         result.put("trial", best.id());
@@ -121,16 +127,22 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
         result.put(
                 key,
                 checkpoint instanceof SavedFolder folder
-                        ? FolderAddress.of(runId(name), results.all().indexOf(best), folder)
+                        ? FolderAddress.of(
+                                runId(name).orElseThrow(), results.all().indexOf(best), folder)
                         : checkpoint);
         return result;
     }
 
-    private static String runId(String name) {
+    private static void noteFiles(String run) {
+        if (new TrialFiles(new RunData(RunStorage.of(Mobula.current()), run)).isEmpty()) return;
+        System.err.println(
+                "The files of the trials are kept. Get them with `mobula runs artifacts " + run + " --save FOLDER`");
+    }
+
+    private static Optional<String> runId(String name) {
         return NamedRun.shared(Mobula.current(), SweepProgress.KIND, name)
                 .inCurrentStep()
                 .find()
-                .orElseThrow()
-                .id();
+                .map(FoundRun::id);
     }
 }

@@ -77,6 +77,7 @@ public final class FileProject implements FileExtension.Section {
         Path workflow = file.location().get();
         PackedProject packed = ProjectKey.read(key).load(workflow.resolveSibling(""), Set.of(workflow));
         file.store(STORED_NAME, packed.toBytes());
+        packed.neededFolder().ifPresent(file::need);
         return packed;
     }
 
