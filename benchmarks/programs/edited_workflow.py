@@ -23,8 +23,8 @@ def edited(w):
 """
 
 
-def measure(client, folder, repeats):
-    """Round 0 is the first upload to the cluster, which needs a job."""
+def measure(folder, repeats):
+    """Round 0 warms up the cluster."""
     sys.path.insert(0, folder)
     for number in range(repeats + 1):
         answer = time.time_ns()  # no cache has this code
@@ -32,7 +32,7 @@ def measure(client, folder, repeats):
         sys.modules.pop("flows", None)
         flows = importlib.import_module("flows")
         began = time.perf_counter()
-        run = client.start(flows.edited)
+        run = mobula.start(flows.edited)
         started = time.perf_counter()
         assert run.result() == answer
         if number > 0:
@@ -43,4 +43,5 @@ def measure(client, folder, repeats):
 if __name__ == "__main__":
     sys.dont_write_bytecode = True  # Python would miss a second edit within one second
     with tempfile.TemporaryDirectory() as project:
-        measure(mobula.connect(), project, int(sys.argv[1]))
+        mobula.init("auto", runtime_env={"working_dir": project})
+        measure(project, int(sys.argv[1]))

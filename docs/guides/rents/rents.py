@@ -17,10 +17,10 @@ class RentModel:
 
 if __name__ == "__main__":
     canary = {"canary": 20, "rollback_on_errors": {"share": 0.05, "watch": "10m"}}
-    deployment = mobula.connect().deploy(
+    deployment = mobula.deploy(
         "rents",
         RentModel,
-        model=f"./{sys.argv[1]}.csv",  # beside this file
+        model=Path(__file__).with_name(f"{sys.argv[1]}.csv"),
         post={"/rent": "estimate"},
         replicas=2,
         listen={"port": 8000},

@@ -1,4 +1,4 @@
-# %% Connect. Each "# %%" begins a cell.
+# %% Connect, and start a cluster if there is none. Each "# %%" begins a cell.
 from dataclasses import dataclass
 
 import numpy as np
@@ -42,9 +42,8 @@ def fit(config, table):
 
 
 SEARCH = {"space": {"lags": {"choice": [7, 10, 14]}, "penalty": {"log-uniform": [1, 1e5]}}, "minimize": "error"}
-search = client.sweep("ridge", fit, with_={"table": table}, trials=12, **SEARCH)
-search.watch()
-search.trials()
+search = mobula.sweep("ridge", fit, with_={"table": table}, trials=12, **SEARCH)
+print(search.best)
 
 
 # %% Serve the best model.
@@ -56,7 +55,7 @@ class Forecast:
         return self.model.predict(history)
 
 
-service = client.deploy("forecast", Forecast, model=search, post={"/tomorrow": "tomorrow"})
+service = mobula.deploy("forecast", Forecast, model=search, post={"/tomorrow": "tomorrow"})
 service.handle().tomorrow(table[:3, :-1])
 
 
@@ -67,4 +66,4 @@ def nightly(w, shops: int):
     return w.deploy("forecast", Forecast, model=best["checkpoint"], post={"/tomorrow": "tomorrow"})
 
 
-client.schedule(nightly, {"shops": 8}, cron="30 2 * * *", zone="Europe/Berlin")
+mobula.schedule(nightly, {"shops": 8}, cron="30 2 * * *", zone="Europe/Berlin")

@@ -11,7 +11,7 @@ from urllib.parse import parse_qsl, urlsplit
 
 import yaml
 
-_PARTS = ("common", "runs", "workflows", "definitions", "sweeps", "serving")
+_PARTS = ("common", "cluster", "runs", "workflows", "definitions", "sweeps", "serving")
 _TYPES = {"object": dict, "array": list, "string": str, "integer": int, "number": int | float, "boolean": bool}
 
 

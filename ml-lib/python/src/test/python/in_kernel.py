@@ -15,7 +15,7 @@ client = mobula.connect()
 def failure_of(call, *args, **kwargs):
     try:
         call(*args, **kwargs)
-    except mobula.MobulaError as error:
+    except (mobula.MobulaError, ValueError) as error:
         return str(error)
     raise AssertionError("no failure")
 """
@@ -37,7 +37,7 @@ def flow(w, n: int):
 def objective(config): return {"score": config["x"] * RATE, "mark": os.urandom(8).hex()}
 def sweep(**more):
     space = {"x": {"choice": [3]}}
-    return client.sweep("search", objective, space=space, trials=1, maximize="score", **more).result()["metrics"]
+    return mobula.sweep("search", objective, space=space, trials=1, maximize="score", **more).best.metrics
 """
 
 
@@ -57,16 +57,15 @@ def edits():
         first = client.run("flow-1", allow_pickle=True).step_result("load")
         cached = client.start(flow, 5)
         assert failure_of(cached.result) and cached.step_result("load") == first
-        before = client.run("search-1").result()["metrics"]
-        assert sweep(retry_run="search-1", if_changed="repeat") == before
+        assert sweep()["score"] == 6  # a change would fail
         """,
         "DIVISOR = 4",
         'assert client.retry("flow-1", flow).result() == (Row(10, first.mark), [11, 12], 2.5)',
         "RATE = 4",
         """
         assert client.start(flow, 5).result()[1:] == ([21, 22], 5)
-        assert sweep(retry_run="search-1", if_changed="repeat")["score"] == 12
-        assert client.train("loop", lambda worker: Row(RATE, b""), workers=1).result()["value"] == Row(4, b"")
+        assert sweep(if_changed="repeat")["score"] == 12
+        assert mobula.train("loop", lambda worker: Row(RATE, b""), workers=1).value == Row(4, b"")
         """,
         """
         def scale_by(factor):
@@ -96,6 +95,7 @@ def days_job():
             def refuse(self): raise mobula.BadInput("not so")
             def large(self): return bytes(17 << 20)
         echo = client.deploy("echo", Echo, listen={"port": 0}, object_per_key=2, key={"header": "X-Key"})
+        echo = client.deployment("echo", allow_pickle=True)
         handle = echo.handle(key="a")
         assert handle.echo({1}, key=b"") == ("a", ({1},), {"key": b""})
         assert "handle(key=" in failure_of(echo.handle().echo)
@@ -105,17 +105,18 @@ def days_job():
         """,
         *re.split(r"(?m)^# %%.*", EXAMPLE.read_text()),
         """
-        assert np.array_equal(service.handle().tomorrow(table), search.result()["checkpoint"].predict(table))
-        assert failure_of(client.schedule, nightly, {"shops": 8}, cron="61 * * * *").startswith('At "cron"')
+        assert np.array_equal(service.handle().tomorrow(table), search.best.checkpoint.predict(table))
+        assert failure_of(client.schedule, nightly, {"shops": 8}, cron="61 * * * *").count("cron=")
         client._api.change("POST", "/triggers/nightly.schedule/fire", {})
         after = 0
         while not client._api.get("/runs", workflow="nightly")["items"]:
             after = client._api.get("/run-events", after=after, waitMillis=1000)["next"]
+        assert len(client.run(search.id).trials()) == 12
         assert client.run("nightly-1").result()["version"] == 2
         assert np.abs(service.handle().tomorrow(table[:, :-1]) - table[:, -1]).mean() < 10
         """,
     )
-    assert "Run prepare-1: succeeded" in html and "<b>12 of 12 trials</b>" in html, html
+    assert "Run prepare-1: succeeded" in html, html
 
 
 def progress():

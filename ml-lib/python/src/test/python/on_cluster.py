@@ -138,11 +138,11 @@ def sweep(client):
     config |= {"long": "x" * 300, "texts": TRICKY_TEXTS, "float": 1.2345678901234568e16, "large": 2**70}
     space = {name: {"choice": [value]} for name, value in config.items()}
     arguments = {"values": values, "prompt": "Price: ${{ 1 + 1 }}", "nothing": None}
-    run = client.sweep("values", trial, space=space, with_=arguments, trials=np.int64(1), maximize="score")
-    result, [row] = run.result(), run.trials()
+    search = mobula.sweep("values", trial, space=space, with_=arguments, trials=np.int64(1), maximize="score")
+    [row] = client.run(search.id).trials()
 
-    check(result["checkpoint"], tuple(arguments.values()))
-    for found in (result, row):
+    check(search.best.checkpoint, tuple(arguments.values()))
+    for found in (vars(search.best), row):
         check(found["config"], config)
         check(found["metrics"], {"score": 1, "seen": repr(config), "loss": math.nan, "done": True, "note": None})
 
@@ -150,17 +150,17 @@ def sweep(client):
 def training(client):
     weights = [0.0]
     arguments = {"weights": weights, "optimizer": Box(weights), "values": examples(25), "_größe": 2}
-    result = client.train("values", loop, with_=arguments, workers=1).result()
+    result = mobula.train("values", loop, with_=arguments, workers=1)
 
-    check(result["checkpoint"], arguments)
-    check([result["metrics"], result["value"]], [{"loss": math.inf}, {"raw": [b"\xff"]}])
+    check(result.checkpoint, arguments)
+    check([result.metrics, result.value], [{"loss": math.inf}, {"raw": [b"\xff"]}])
 
 
 def serving(client):
     values, arguments = examples(25), examples(10)
     deployment = client.deploy("values", Model, model=values, listen={"port": 0})
     try:
-        held, given = deployment.handle().beside(arguments)
+        held, given = client.deployment("values", allow_pickle=True).handle().beside(arguments)
     finally:
         deployment.remove()
 

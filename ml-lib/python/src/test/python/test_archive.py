@@ -9,6 +9,7 @@ import pytest
 import mobula
 from mobula._client import listing
 from mobula._client.archive import pack
+from mobula._worker.flow import describe
 
 
 def packed(folder, extra=None):
@@ -88,3 +89,17 @@ def test_an_upload_has_the_suffixes_of_each_ignored_folder_that_can_be_read_whol
 
     entries = dict(packed(folder))[".mobula/upload/ignored"].split("\0")
     assert entries == ["a//csv/d/json", "bare//", "c.log", "linked/"]
+
+
+def test_an_upload_describes_the_files_and_requirements_that_stay_behind(project, capsys):
+    ignores = {".gitignore": "data/\n*.log\n__pycache__", ".mobulaignore": "*.log", "data/a.csv": "", "a.log": ""}
+    files = dict(packed(project(ignores | {"../.git/HEAD": "", "../requirements.txt": "numpy"})))
+
+    assert (files[".mobula/upload/ignored"], files[".mobula/upload/requirements.txt"]) == ("data//csv", "numpy")
+    [note] = capsys.readouterr().err.splitlines()
+    assert "does not get data/, which Git ignores" in note
+
+
+def test_a_missing_package_names_the_file_that_lists_the_packages(project):
+    project({"needy.py": "import not_installed", "requirements.txt": "six"})
+    assert "from the requirements.txt in or above" in describe("needy:flow")["mistake"]["message"]

@@ -90,7 +90,7 @@ def test_a_tunnel_that_has_ended_is_opened_again(server, tmp_path, monkeypatch):
     with socket.socket() as ended:
         ended.bind(("127.0.0.1", 0))
         urls = [server.url, f"http://127.0.0.1:{ended.getsockname()[1]}"]
-        monkeypatch.setattr(cluster, "_url", lambda *_: urls.pop())
+        monkeypatch.setattr(cluster, "_url", lambda *_, **__: urls.pop())
         mobula.connect(project="sales")
     assert server.addresses == ["/p/sales/api/v1/workflows?limit=1"]
 
@@ -204,7 +204,7 @@ def test_connect_uses_a_started_cluster_whose_deployment_does_not_answer(server,
     ("outcome", "code", "message"),
     [
         ('{"code": "VERSION_MISMATCH", "message": "Upgrade it."}', "VERSION_MISMATCH", "^Upgrade it"),
-        ("", "NO_CLUSTER", "^No cluster runs from .* neither the command nor a JDK"),
+        ("", "NO_CLUSTER", "^No cluster runs from .* without the command and a JDK"),
     ],
 )
 def test_the_words_of_a_command_decide_nothing(server, tmp_path, monkeypatch, outcome, code, message):

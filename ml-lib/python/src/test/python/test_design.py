@@ -16,9 +16,9 @@ LAYERS = [
     {"_values", "_settings"},
     {"_protocol", "_suggestions"},
     {"_remote", "tuning", "training"},
-    {"_flow", "actor"},
+    {"_flow", "_client", "actor"},
     {"_libraries"},
-    {"_worker", "_client"},
+    {"_worker"},
     {"__init__"},
     {"__main__", "_preview", "testing", "util"},
     {"experimental", "_submit"},
@@ -68,3 +68,8 @@ def test_pickles_keep_the_names_that_the_last_release_can_load():
     }
     for function, name in moved.items():
         assert name.encode() in pickle.dumps(function, 0)
+
+
+def test_all_lists_each_export_that_hides_no_built_in_function():
+    exports = {name for name in dir(mobula) if not name.startswith("_") and callable(getattr(mobula, name))}
+    assert set(mobula.__all__) == exports - {"map"}

@@ -17,7 +17,7 @@ from remote_tools import CLUSTER, Keeper, echo, note, noted, until
 
 import mobula
 from mobula import get, put
-from mobula._libraries import preview
+from mobula._settings import preview
 
 pytestmark = pytest.mark.usefixtures("folder", "time_limit", "unnamed_cluster")
 
@@ -176,8 +176,10 @@ def test_a_preview_runs_nothing(monkeypatch, tmp_path):
 
 def test_mistakes_name_their_cause():
     lock, keeper = threading.Lock(), Keeper.remote()
-    with pytest.raises(ValueError, match=r"(?s)trails.*trials"):
+    with pytest.raises(TypeError, match="trails"):
         once("wrong", lambda _: None, trails=3)
+    with pytest.raises(ValueError, match="trial_timeout="):
+        once("wrong", lambda _: None, trial_timeout="soon")
     with pytest.raises(TypeError, match="the argument lock"):
         once("wrong", lambda _, lock: None, with_={"lock": lock})
     with pytest.raises(TypeError, match="echo is remote"):

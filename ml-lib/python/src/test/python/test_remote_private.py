@@ -99,17 +99,20 @@ mobula.get_service(name).remove()
 WITH_CONNECT = """
 import os, sys, mobula, settings
 
-def fit(config):
+def rate():
     try:
-        return {"rate": settings.RATE * len(sys.argv[2])}
+        return settings.RATE * len(sys.argv[2])
     except RuntimeError as error:
-        return {"rate": settings.RATE * ("send = " in str(error))}
+        return settings.RATE * ("send = " in str(error))
 
-if __name__ == "__main__":
-    settings.RATE, settings.TOKEN = 2, open("notes.txt").read()
-    name = os.environ["MOBULA_TEST_NAME"] + "-upload"
-    run = mobula.connect().sweep(name, fit, space={"n": {"choice": [1]}}, trials=1, maximize="rate")
-    print(int(run.result()["metrics"]["rate"]))
+@mobula.workflow
+def through_client(w):
+    return w.task("rate", rate)
+
+settings.RATE, settings.TOKEN = 2, open("notes.txt").read()
+client = mobula.connect()
+client.schedule(through_client, cron="@yearly", start_paused=True)
+print(client.start(through_client).result())
 """
 
 JAVA = """

@@ -2,21 +2,19 @@
 
 import collections
 import http
-import json
 import math
-import threading
 
 import numpy as np
 import pandas as pd
 import pytest
 from generated import Box, described, examples, round_trip, seeded, values
 from hypothesis import given
-from java_side import Blob, Failure, stored
+from java_side import Failure, stored
 
 import mobula
-from mobula._flow.inputs import INPUT_FILE, python_input
 from mobula._snapshot.digest import digest
 from mobula._values import pickles
+from mobula._values.plain import for_python
 
 HELD = []
 
@@ -107,12 +105,8 @@ def test_the_result_of_a_step_keeps_its_objects_and_each_part_is_complete(java, 
 @seeded(60)
 @given(values())
 def test_inputs_arrive_like_their_pickle(java, value):
-    files = python_input(value, "The input")
-    inputs = json.loads(files[INPUT_FILE])
-    for number, entry in enumerate(inputs.pop(".pickles", [])):
-        inputs[entry["input"]] = Blob("pickle", files[f".mobula/inputs/{number}"])
-
-    [copy] = arrived(java, inputs)
+    HELD[:] = [for_python(value)]
+    [copy] = arrived(java, java.call(f"{__name__}:give", form="exact"))
     assert described(dict(sorted(copy.items()))) == described(round_trip(value))
 
 
@@ -202,11 +196,6 @@ def test_an_item_of_a_map_shares_with_the_arguments(java):
     java.call("mobula._worker.flow:task", f"{__name__}:hold", arguments, second)
     layer, model = HELD[0]
     assert layer is model.content[1]
-
-
-def test_an_input_that_cannot_be_pickled_is_named():
-    with pytest.raises(TypeError, match=r"The input\['model']\.content is a _thread.lock"):
-        python_input({"model": Box(threading.Lock())}, "The input")
 
 
 def test_a_digest_is_that_of_the_read_only_arrays_of_the_released_version():

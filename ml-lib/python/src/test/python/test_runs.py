@@ -63,44 +63,6 @@ def test_a_sweep_within_a_step_names_the_run_that_has_its_result(server, run, ca
     assert "client.run('wave-1', allow_pickle=True)" in capsys.readouterr().err
 
 
-@pytest.fixture
-def own_sweep(server, run):
-    """`a` is a run of `Client.sweep`, and its step has started `sweep.fit-3`."""
-    inner = {"id": "sweep.fit-3", "kind": "sweep", "state": "succeeded", "parent": "a"}
-    offer(server, 7)
-    server.answers |= {
-        "/runs/a": {"run": {"id": "a", "workflow": "fit", "state": "succeeded"}, "definedIn": "mobula-client.yaml"},
-        "/runs/sweep.fit-3": {"run": inner},
-        "/runs/sweep.fit-3/value/exact": Raw(200, b"null\n"),
-        "/sweeps": {"items": [{"run": inner, "done": 3, "size": 9, "metrics": {}}]},
-        "/training": {"items": []},
-        "/definitions": {"id": "job-1", "state": "succeeded", "run": "a", "mistakes": [], "notes": [], "output": []},
-    }
-
-
-def test_the_inner_id_of_a_sweep_serves_as_the_outer_one(server, own_sweep, tmp_path):
-    (tmp_path / "code").mkdir()
-    client = mobula.connect(folder=tmp_path / "code")
-    inner = client.run("sweep.fit-3")
-    assert inner.result() == 7
-    inner.retry(from_step="fit")
-    client.sweep("fit", "digits:train", retry_run="sweep.fit-3")
-    assert (len(server.to("/runs/a/retry")), server.to("/definitions")[0].query["retry"]) == (1, "a")
-
-    server.answers["/sweeps"] = {"items": [{"run": {"id": "sweep.fit-4"}}]}
-    assert inner.result() is None
-
-
-def test_a_sweep_shows_one_id_and_no_file_of_the_client(server, own_sweep, capsys):
-    text = "sweep.fit-3 has changed: the file .mobula-globals.json has changed"
-    server.answers |= {"/runs/a/logs": log(text, ended=True), "/runs/a/progress": {"names": []}}
-    mobula.connect().run("a").watch()
-    assert capsys.readouterr().err.splitlines() == [
-        "(fit) a has changed: the command line or a global that the code reads has changed",
-        "a: 3 of 9 trials",
-    ]
-
-
 def test_a_timeout_limits_the_last_wait_and_leaves_the_run_alone(server, run, monkeypatch):
     def waited_millis():
         return sum(int(request.query.get("waitMillis", 0)) for request in server.requests)
@@ -144,7 +106,7 @@ def test_a_result_has_its_bytes_and_texts_that_look_like_gaps(server, run):
 
 def test_a_pickle_is_loaded_only_for_an_own_or_a_trusted_run(server, run, project):
     offer_pickle(server, "numpy.ndarray", stored(np.arange(2)))
-    server.answers["/definitions"] = {"state": "succeeded", "run": "a", "output": []}
+    server.answers["/definitions"] = {"state": "succeeded", "run": "a", "notes": []}
     server.answers["/workflows/nightly/runs"] = {"id": "a"}
     client = mobula.connect()
 
@@ -152,7 +114,7 @@ def test_a_pickle_is_loaded_only_for_an_own_or_a_trusted_run(server, run, projec
         with pytest.raises(mobula.MobulaError, match=r"of a has a pickled numpy.ndarray.* allow_pickle=True"):
             foreign.result()
     own = client.start_file(project({"a.yaml": ""}) / "a.yaml")
-    for trusted in (client.run("a", allow_pickle=True), own, client.sweep("a", "digits:train")):
+    for trusted in (client.run("a", allow_pickle=True), own):
         [best] = trusted.result()["best"]
         assert best.tolist() == [0, 1] and best.flags.writeable
 
@@ -260,7 +222,7 @@ def test_watch_prints_no_frames_of_java(server, capsys):
 @pytest.mark.parametrize(
     ("run", "actions", "advice"),
     [
-        ({}, ["retry"], "Client.sweep(retry_run=…) for a sweep"),
+        ({}, ["retry"], "Client.retry() with changed code"),
         ({"parent": "nightly-1"}, ["delete"], "Retry the run nightly-1"),
         ({}, ["delete"], "Start its program again"),
     ],
@@ -279,7 +241,6 @@ def test_a_failure_recommends_only_a_retry_that_the_run_allows(server, state, ru
     [
         lambda client, run: run.retry() or run,
         lambda client, run: client.retry(run, "a.yaml"),
-        lambda client, run: client.sweep("a", "digits:train", retry_run=run),
     ],
 )
 def test_watch_begins_at_the_retry_and_prints_a_repeated_traceback_once(server, run, project, capsys, retry):
@@ -287,7 +248,7 @@ def test_watch_begins_at_the_retry_and_prints_a_repeated_traceback_once(server, 
     text = "KeyError\n  line 3\n\tat a.Java.frame()"
     failures = log(ended=True) | {"entries": [{"step": "fit", "kind": "failure", "text": text}] * 2}
     server.answers |= {
-        "/definitions": {"state": "succeeded", "run": "a", "output": []},
+        "/definitions": {"state": "succeeded", "run": "a", "notes": []},
         "/runs/a/logs": [log("old", offset=2, more=True), log("old", offset=5, ended=True), failures],
         "/runs/a/progress": {"names": []},
         "/sweeps": {"items": []},

@@ -2,8 +2,8 @@
 
 import functools
 import itertools
-import json
 import linecache
+import shutil
 import subprocess
 import sys
 import textwrap
@@ -15,7 +15,7 @@ import pytest
 import mobula
 from mobula._flow import changed_globals
 from mobula._flow.step_code import step_code
-from mobula._snapshot import VALUES_FILE, VERSIONS_FILE, reader, writer
+from mobula._snapshot import reader, writer
 from mobula._snapshot.code_hash import code_hash
 from mobula._snapshot.digest import digest
 from mobula._values import pickles
@@ -35,35 +35,41 @@ sys.stdout.buffer.writelines(pickles.Pickle(eval(sys.argv[1])).pieces())
 class Notebook:
     """Runs cells in a `__main__` without a file."""
 
-    def __init__(self, server, folder, monkeypatch):
-        self._server, self._folder, self._monkeypatch = server, folder, monkeypatch
+    def __init__(self, project, folder, monkeypatch):
+        self._project, self._folder, self._monkeypatch = project, folder, monkeypatch
         self._numbers = itertools.count()
         self.restart()
 
     def restart(self):
         self.main = types.ModuleType("__main__")
         self._monkeypatch.setitem(sys.modules, "__main__", self.main)
-        self.run("import mobula\nclient = mobula.connect()")
+        self.run("import mobula")
 
     def run(self, cell):
         name, text = f"<cell {next(self._numbers)}>", textwrap.dedent(cell)
         self._monkeypatch.setitem(linecache.cache, name, (0, None, text.splitlines(keepends=True), name))
         exec(compile(text, name, "exec"), vars(self.main))
 
-    def upload(self, cell="client.sweep('a', fit)"):
-        """Returns a new folder with the files that the cell uploads."""
-        self.run(cell)
-        folder = self._folder / f"upload-{next(self._numbers)}"
-        for name, content in self._server.to("/definitions")[-1].files().items():
-            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+    def upload(self, code="fit", *, inputs=(), with_classes=False):
+        """Returns a copy of the project with the snapshot of an expression, and with a file for each input."""
+        folder = shutil.copytree(self._project, self._folder / f"copy-{next(self._numbers)}")
+        snapshot = writer.Snapshot(self._project)
+        self.target = snapshot.add(eval(code, vars(self.main)))
+        if with_classes:
+            snapshot.add_classes()
+        with pickles.naming_main(snapshot.add):
+            for number, input in enumerate(inputs):
+                (folder / f"input-{number}").write_bytes(
+                    b"".join(pickles.Pickle(eval(input, vars(self.main))).pieces())
+                )
+        for name, content in snapshot.files().items():
             (folder / name).write_bytes(content)
         return folder
 
 
 @pytest.fixture
-def notebook(server, project, tmp_path, monkeypatch):
-    server.answers["/definitions"] = {"state": "succeeded", "run": "a-1", "output": []}
-    return Notebook(server, tmp_path, monkeypatch)
+def notebook(project, tmp_path, monkeypatch):
+    return Notebook(project({}), tmp_path, monkeypatch)
 
 
 def in_worker(folder, expression="resolve('__main__:fit')()"):
@@ -177,9 +183,10 @@ def test_the_code_in_an_input_travels_and_a_retry_brings_its_classes(notebook):
         @mobula.workflow
         def flow(w, rate, change): pass
     """)
-    start = notebook.upload("client.start(flow, Rate(), lambda x: double(x) + 1)")
-    rate, change = (f"load('{start}/.mobula/inputs/{number}')" for number in range(2))
-    retry = notebook.upload("Rate.value = 4; client.retry('a-1', flow)")
+    start = notebook.upload("flow", inputs=["Rate()", "lambda x: double(x) + 1"])
+    rate, change = (f"load('{start}/input-{number}')" for number in range(2))
+    notebook.run("Rate.value = 4")
+    retry = notebook.upload("flow", with_classes=True)
 
     assert (in_worker(start, f"{change}({rate}.value)"), in_worker(retry, f"{rate}.value")) == (7, 4)
     with pytest.raises(ChildProcessError, match=r"'double'.* name it in the code that you upload"):
@@ -189,49 +196,32 @@ def test_the_code_in_an_input_travels_and_a_retry_brings_its_classes(notebook):
 def test_a_closure_takes_the_globals_of_its_script_along(notebook, project):
     notebook.main.__file__ = str(project({"train.py": "raise SystemExit"}) / "train.py")
     notebook.run("def score(): return RATE\ndef make(n): return lambda: n * score()\nRATE = 3")
-    folder = notebook.upload("client.sweep('a', make(2))")
+    folder = notebook.upload("make(2)")
 
-    target = json.loads((folder / "mobula-client.yaml").read_text())["steps"]["a"]["sweep"]["python"]
-    assert in_worker(folder, f"resolve({target!r})()") == 6
+    assert in_worker(folder, f"resolve({notebook.target!r})()") == 6
 
 
-def test_a_workflow_may_be_a_closure(notebook, server):
+def test_a_workflow_may_be_a_closure(notebook):
     notebook.run("def make(n):\n def flow(w): return n\n return mobula.workflow(flow)")
-    folder = notebook.upload("client.start(make(3))")
+    folder = notebook.upload("make(3)")
 
-    assert server.requests[-1].query["file"] == "__main__:flow"
+    assert notebook.target == "__main__:flow"
     assert in_worker(folder, "resolve('__main__:flow')(None)") == 3
-
-
-def test_notebooks_stay_behind(notebook, project):
-    project({"day[1].ipynb": "", "old.ipynb": "", "sent.ipynb": "", ".mobulaignore": "!sent.ipynb"})
-    notebook.run("__session__ = '/home/day[1].ipynb'\ndef fit(): pass")
-
-    assert {file.stem for file in notebook.upload().glob("*.ipynb")} == {"sent"}
-    assert {file.stem for file in notebook.upload("client.sweep('a', 'lib:fit')").glob("*.ipynb")} == {"old", "sent"}
 
 
 @pytest.mark.parametrize(
     ("value", "cause"),
-    [("[threading.Lock()]", "cannot pickle '_thread.lock'"), ("bytes(2 << 20)", "at most 1 MiB"), ("client", "token")],
+    [
+        ("[threading.Lock()]", "cannot pickle '_thread.lock'"),
+        ("bytes(2 << 20)", "at most 1 MiB"),
+        ("mobula.connect()", "token"),
+    ],
 )
 def test_a_global_that_cannot_travel_is_named(notebook, server, monkeypatch, value, cause):
     monkeypatch.setattr(writer, "_MAX_BYTES", 1 << 20)
     notebook.run(f"import threading\nBAD = {value}\ndef inner(): return BAD\ndef fit(): return inner()")
     with pytest.raises(TypeError, match=f"needs 'BAD', .*{cause}"):
         notebook.upload()
-    assert server.to("/definitions") == []
-
-
-def test_a_global_that_a_cell_has_changed_in_a_module_travels(notebook, project):
-    project({"settings.py": "RATE = 1\nOPTIONS = {}\nOPTIONS.update(depth=1)"})
-    notebook.run("""
-        import settings
-        class Depth(int): pass
-        settings.RATE, settings.OPTIONS["depth"] = 2, Depth(3)
-        def fit(): return settings.RATE, settings.OPTIONS["depth"] + 0
-    """)
-    assert in_worker(notebook.upload()) == (2, 3)
 
 
 def changes_after_fit(task):
@@ -273,12 +263,6 @@ def test_another_version_of_python_is_refused(notebook, monkeypatch):
         in_worker(notebook.upload())
 
 
-def test_code_from_a_module_needs_no_snapshot(notebook, project):
-    project({"lib.py": "def fit(): pass"})
-    folder = notebook.upload("from lib import fit; client.sweep('a', fit)")
-    assert not (folder / VALUES_FILE).exists() and not (folder / VERSIONS_FILE).exists()
-
-
 def test_the_variables_of_a_closure_count_as_arguments_and_its_source_as_code():
     def adder(n):
         return lambda x: x + n
@@ -297,6 +281,6 @@ def test_the_variables_of_a_closure_count_as_arguments_and_its_source_as_code():
 
 def test_the_generator_of_the_module_random_stays_behind(notebook):
     notebook.run("from random import random, uniform\ndef fit(): return {random(), uniform(0, 1)}")
-    folder, later = notebook.upload(), notebook.upload("fit(); client.sweep('a', fit)")
+    folder, later = notebook.upload(), notebook.upload("fit() and fit")
     assert in_worker(folder).isdisjoint(in_worker(folder))
     assert reader.versions_in(folder) == reader.versions_in(later)

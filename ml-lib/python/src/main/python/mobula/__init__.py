@@ -4,8 +4,8 @@ import os as _os
 from typing import TYPE_CHECKING
 
 from mobula._errors import DefinitionError, Mistake, MobulaError, RunFailed, StepFailed
-from mobula._settings import defaults as _defaults  # noqa: F401 - as the next one
-from mobula._settings import main_part as _main_part  # noqa: F401 - it must see the imports and lines that follow
+from mobula._settings import changes as _changes  # noqa: F401 - it must see the imports that follow
+from mobula._settings import defaults as _defaults  # noqa: F401 - it must see the lines that follow
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse, deployment_file
 from mobula.training import Worker, current_worker
 
@@ -22,66 +22,43 @@ if TYPE_CHECKING:
     from mobula import exceptions as exceptions
     from mobula import job_config as job_config
     from mobula import util as util
-    from mobula._client.client import Client, connect
-    from mobula._client.deployment import Deployment
-    from mobula._client.run import LogEntry, Run
-    from mobula._client.sweeps import AskedTrial as AskedTrial
-    from mobula._flow.steps import StartedStep as StartedStep
-    from mobula._flow.steps import Steps
+    from mobula._client.run import LogEntry
+    from mobula._client.sweeps import AskedTrial
+    from mobula._flow.steps import StartedStep, Steps
     from mobula._flow.workflow import Workflow, workflow
-    from mobula._libraries.fitting import TrainResult as TrainResult
-    from mobula._libraries.fitting import sweep as sweep
-    from mobula._libraries.fitting import train as train
-    from mobula._libraries.handle import DeploymentHandle as DeploymentHandle
-    from mobula._libraries.results import SweepResults as SweepResults
-    from mobula._libraries.results import TrialResult as TrialResult
-    from mobula._libraries.services import Service as Service
-    from mobula._libraries.services import deploy as deploy
-    from mobula._libraries.services import get_service as get_service
-    from mobula._libraries.workflows import WorkflowRun as WorkflowRun
-    from mobula._libraries.workflows import start as start
-    from mobula._libraries.workflows import start_once as start_once
-    from mobula._remote.actors import get_actor as get_actor
-    from mobula._remote.actors import kill as kill
-    from mobula._remote.actors import method as method
-    from mobula._remote.context import available_resources as available_resources
-    from mobula._remote.context import cluster_resources as cluster_resources
-    from mobula._remote.context import get_gpu_ids as get_gpu_ids
-    from mobula._remote.context import get_runtime_context as get_runtime_context
-    from mobula._remote.context import nodes as nodes
-    from mobula._remote.functions import remote as remote
-    from mobula._remote.generators import ObjectRefGenerator as ObjectRefGenerator
-    from mobula._remote.keys import by_key as by_key
+    from mobula._libraries.client import Client, connect
+    from mobula._libraries.fitting import TrainResult, start_sweep, sweep, train
+    from mobula._libraries.handle import DeploymentHandle
+    from mobula._libraries.results import SweepResults, TrialResult
+    from mobula._libraries.runs import Run
+    from mobula._libraries.services import Deployment, deploy, get_service
+    from mobula._libraries.workflows import register, retry, schedule, start, start_once
+    from mobula._remote.actors import get_actor, kill, method
+    from mobula._remote.context import available_resources, cluster_resources, get_gpu_ids, get_runtime_context, nodes
+    from mobula._remote.functions import remote
+    from mobula._remote.generators import ObjectRefGenerator
+    from mobula._remote.keys import by_key
     from mobula._remote.maps import map as map
-    from mobula._remote.maps import map_lazily as map_lazily
-    from mobula._remote.program import init as init
-    from mobula._remote.program import is_initialized as is_initialized
-    from mobula._remote.program import shutdown as shutdown
-    from mobula._remote.program import timeline as timeline
-    from mobula._remote.refs import ObjectID as ObjectID
-    from mobula._remote.refs import ObjectRef as ObjectRef
-    from mobula._remote.refs import get as get
-    from mobula._remote.refs import put as put
-    from mobula._remote.state import Restorable as Restorable
-    from mobula._remote.waiting import cancel as cancel
-    from mobula._remote.waiting import wait as wait
-    from mobula.tuning import Trial, TrialStopped
-    from mobula.tuning import TrialPruned as TrialPruned
-    from mobula.tuning import copy_checkpoint as copy_checkpoint
+    from mobula._remote.maps import map_lazily
+    from mobula._remote.program import init, is_initialized, shutdown, timeline
+    from mobula._remote.refs import ObjectID, ObjectRef, get, put
+    from mobula._remote.state import Restorable
+    from mobula._remote.waiting import cancel, wait
+    from mobula.tuning import Trial, TrialPruned, TrialStopped, copy_checkpoint
 else:
     # Each worker imports this package, so the larger parts are imported at their first use.
     _MODULES = {
-        "_client.client": ("Client", "connect"),
-        "_client.deployment": ("Deployment",),
-        "_client.run": ("LogEntry", "Run"),
+        "_client.run": ("LogEntry",),
         "_client.sweeps": ("AskedTrial",),
         "_flow.steps": ("StartedStep", "Steps"),
         "_flow.workflow": ("Workflow", "workflow"),
-        "_libraries.fitting": ("TrainResult", "sweep", "train"),
+        "_libraries.client": ("Client", "connect"),
+        "_libraries.fitting": ("TrainResult", "start_sweep", "sweep", "train"),
         "_libraries.handle": ("DeploymentHandle",),
         "_libraries.results": ("SweepResults", "TrialResult"),
-        "_libraries.services": ("Service", "deploy", "get_service"),
-        "_libraries.workflows": ("WorkflowRun", "start", "start_once"),
+        "_libraries.runs": ("Run",),
+        "_libraries.services": ("Deployment", "deploy", "get_service"),
+        "_libraries.workflows": ("register", "retry", "schedule", "start", "start_once"),
         "_remote.actors": ("get_actor", "kill", "method"),
         "_remote.context": ("available_resources", "cluster_resources", "get_gpu_ids", "get_runtime_context", "nodes"),
         "_remote.functions": ("remote",),
@@ -108,29 +85,70 @@ else:
         raise AttributeError(f"module 'mobula' has no attribute {name!r}")
 
 
-# Without the later names: with `import *`, `get` or `wait` would hide those of released programs.
+# Without `map`, which would hide the built-in function after `import *`.
 __all__ = [
+    "AskedTrial",
     "BadInput",
     "Client",
     "DefinitionError",
     "Deployment",
+    "DeploymentHandle",
     "Form",
     "LogEntry",
     "Media",
     "Mistake",
     "MobulaError",
+    "ObjectID",
+    "ObjectRef",
+    "ObjectRefGenerator",
+    "Restorable",
     "Run",
     "RunFailed",
+    "StartedStep",
     "StepFailed",
     "Steps",
+    "SweepResults",
+    "TrainResult",
     "Trial",
+    "TrialPruned",
+    "TrialResult",
     "TrialStopped",
     "WebRequest",
     "WebResponse",
     "Worker",
     "Workflow",
+    "available_resources",
+    "by_key",
+    "cancel",
+    "cluster_resources",
     "connect",
+    "copy_checkpoint",
     "current_worker",
+    "deploy",
     "deployment_file",
+    "get",
+    "get_actor",
+    "get_gpu_ids",
+    "get_runtime_context",
+    "get_service",
+    "init",
+    "is_initialized",
+    "kill",
+    "map_lazily",
+    "method",
+    "nodes",
+    "put",
+    "register",
+    "remote",
+    "retry",
+    "schedule",
+    "shutdown",
+    "start",
+    "start_once",
+    "start_sweep",
+    "sweep",
+    "timeline",
+    "train",
+    "wait",
     "workflow",
 ]

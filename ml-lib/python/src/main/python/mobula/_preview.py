@@ -6,7 +6,7 @@ The command does not set the variable itself: a package of an earlier release wo
 import os
 import sys
 
-from mobula._libraries import preview
+from mobula._settings import preview
 
 if __name__ == "__main__":
     os.execve(sys.executable, [sys.executable, *sys.argv[1:]], {**os.environ, preview.VARIABLE: "true"})

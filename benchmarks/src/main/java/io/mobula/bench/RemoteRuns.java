@@ -47,7 +47,7 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, P
             "new process without a cluster, until the result of its first task",
             Set.of(EMBEDDED, RAY));
     private static final List<Row> EDITS = List.of(
-            new Row("start", "edit to start", "`client.start` of an edited workflow", Set.of(CLUSTER)),
+            new Row("start", "edit to start", "`mobula.start` of an edited workflow", Set.of(CLUSTER)),
             new Row("result", "edit to result", "that start, until the result of its one task", Set.of(CLUSTER)));
 
     private static final List<Row> ROWS =

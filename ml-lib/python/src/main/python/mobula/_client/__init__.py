@@ -1,1 +1,1 @@
-"""The client of the control API."""
+"""Reads and steers work through the control API, and uploads workflow files."""

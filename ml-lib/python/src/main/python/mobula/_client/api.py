@@ -10,7 +10,7 @@ from typing import IO, Any
 from urllib.parse import quote, urlencode, urlsplit
 
 from mobula._errors import MobulaError
-from mobula._libraries import preview
+from mobula._settings import preview
 from mobula._values.plain import json_bytes
 
 WAIT_MILLIS = 20_000

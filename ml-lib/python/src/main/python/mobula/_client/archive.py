@@ -4,7 +4,7 @@ import os
 import sys
 import tempfile
 import zipfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
@@ -18,14 +18,10 @@ _DESCRIPTION = ".mobula/upload"
 
 
 @contextmanager
-def pack(folder: Path, extra: Mapping[str, bytes], left_out: Sequence[str] = ()) -> Iterator[IO[bytes]]:
-    """A temporary zip file with the folder's files and the extra ones. Names the ignored files.
-
-    Args:
-        left_out: patterns that count like the first lines of `.mobulaignore`.
-    """
+def pack(folder: Path, extra: Mapping[str, bytes]) -> Iterator[IO[bytes]]:
+    """A temporary zip file with the folder's files and the extra ones. Names the ignored files."""
     folder = folder.resolve(strict=True)
-    listing = list_files(folder, left_out)
+    listing = list_files(folder)
     _check_size(folder, listing.files)
     added = {**extra, f"{_DESCRIPTION}/chosen": b""}
     added |= {f"{_DESCRIPTION}/{file.name}": file.read_bytes() for file in map(Path, listing.above)}
@@ -52,5 +48,5 @@ def _check_size(folder: Path, names: list[str]) -> None:
             "PYTHON_PROJECT_INVALID",
             f"Could not pack the project {folder}: it has more than {_MAX_BYTES >> 20} MiB. Its largest files are"
             f" {largest}. Give the code a folder of its own, or name what to leave out in a file .mobulaignore."
-            " Without connect(), mobula.sweep and its kin take data of any size",
+            " The command `mobula workflow run` takes larger folders",
         )

@@ -14,8 +14,8 @@ from typing import NamedTuple
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
 from mobula._launcher import launcher
-from mobula._libraries import preview
-from mobula._settings import starter
+from mobula._remote.program import Selection
+from mobula._settings import preview
 from mobula._settings.folder import mobula_folder
 from mobula._settings.variables import refuse_misspelt
 
@@ -27,23 +27,28 @@ class _Answer(NamedTuple):
     outcome: dict[str, str] | None
 
 
-def find(address: str | None, token: str | None, project: str | None) -> Api:
+def find(selection: Selection, *, may_start: bool) -> Api:
+    """With `may_start`, it starts a cluster if none is named and none runs."""
     refuse_misspelt(os.environ)
     folder = mobula_folder()
-    address = address or os.environ.get("MOBULA_ADDRESS")
-    token = token or os.environ.get("MOBULA_TOKEN")
-    url = address if address and address.startswith(("http://", "https://")) else _url(address, token, folder)
-    reopen = partial(_url, address, token, folder) if url != address and (folder / "tunnels").exists() else None
-    if project := project or os.environ.get("MOBULA_PROJECT"):
+    address, token, project = selection
+    ask = partial(_url, address, token, folder, may_start=may_start)
+    url = str(address) if is_url(address) else ask()
+    reopen = ask if url != address and (folder / "tunnels").exists() else None
+    if project:
         url = url.rstrip("/") + path_of("p", project)
     ca = Path(os.environ["MOBULA_CA"]) if os.environ.get("MOBULA_CA") else folder / "tls" / "ca.crt"
     has_ca = ca.exists() or bool(os.environ.get("MOBULA_CA"))
     return Api(url, token or _read_token(folder / "token"), ca if has_ca else None, reopen)
 
 
-def starter_of(address: str | None) -> starter.Starter | None:
-    """The program whose `connect()` has started the cluster that `find` has found, if one has."""
-    return None if address or os.environ.get("MOBULA_ADDRESS") else starter.find(mobula_folder())
+def is_url(address: str | None) -> bool:
+    return (address or "").startswith(("http://", "https://"))
+
+
+def node_addresses(api: Api) -> list[str]:
+    """The addresses at which programs connect to the cluster."""
+    return [node["address"] for node in api.pages("/nodes") if "address" in node]
 
 
 def environment() -> dict[str, str]:
@@ -51,11 +56,11 @@ def environment() -> dict[str, str]:
     return {**os.environ, "PATH": os.pathsep.join([os.path.dirname(sys.executable), *os.get_exec_path()])}
 
 
-def _url(address: str | None, token: str | None, folder: Path) -> str:
+def _url(address: str | None, token: str | None, folder: Path, *, may_start: bool) -> str:
     """Asks the command, which knows the nodes' protocol and all places where an address can be."""
     arguments = ["ui", "--url", *([f"--address={address}"] if address else [])]
     answer = _command(arguments, token)
-    if not address and _has_stopped(answer, folder):
+    if may_start and not address and _has_stopped(answer, folder):
         if preview.is_on():
             raise MobulaError(
                 "NO_CLUSTER",
@@ -97,7 +102,6 @@ def _start(folder: Path) -> None:
     answer = _command(["cluster", "up", *([] if (folder / "nodes").exists() else ["--nodes", "1"])], None)
     if (answer.outcome or {}).get("code") != "START_INCOMPLETE":  # this program may repair the deployment that hangs
         _check(answer)
-    starter.record(folder)
 
 
 def _command(arguments: list[str], token: str | None) -> _Answer:
@@ -119,7 +123,7 @@ def _check(answer: _Answer) -> None:
         return
     printed = answer.process.stderr.strip()
     if answer.outcome is None:
-        remedy = "A client needs neither the command nor a JDK if connect() gets the URL of a cluster's control API."
+        remedy = "To read and steer work without the command and a JDK, give connect() the URL of the control API."
         raise MobulaError("NO_CLUSTER", f"{printed} {remedy}")
     raise MobulaError(answer.outcome.get("code", "NO_CLUSTER"), answer.outcome.get("message", printed))
 

@@ -3,7 +3,6 @@
 import atexit
 import os
 import threading
-from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -26,9 +25,8 @@ class Listing(NamedTuple):
     """The paths of the nearest requirements in the Git repository around the folder."""
 
 
-def list_files(folder: Path, left_out: Sequence[str]) -> Listing:
-    """The patterns of `left_out` count like the first lines of `.mobulaignore`."""
-    question = os.fsencode("".join(f"{text}\0" for text in (folder, *left_out, "")))
+def list_files(folder: Path) -> Listing:
+    question = os.fsencode(f"{folder}\0\0")
     with _lock:
         answer = _ask(question) or _ask(question)  # the JVM may have been killed since the last upload
     if not answer:

@@ -9,7 +9,7 @@ import time
 import zipfile
 from collections.abc import Mapping
 from pathlib import Path
-from typing import Any, Literal, SupportsFloat
+from typing import Any, SupportsFloat
 
 from mobula._client.api import Api, path_of
 from mobula._errors import MobulaError
@@ -50,7 +50,7 @@ class AskedTrial(Suggestions):
 
 
 class SweepCalls(abc.ABC):
-    """The methods of `Run` for its newest sweep. A call that changes the sweep returns when the change is on disk."""
+    """Steers the newest sweep of a run. A call that changes the sweep returns when the change is on disk."""
 
     _api: Api
 
@@ -64,20 +64,15 @@ class SweepCalls(abc.ABC):
     def _newest(self, kind: str) -> str: ...
 
     def add_trial(self, config: Mapping[str, object]) -> str:
-        """Gives the running sweep one more trial, which starts ahead of those that wait. Returns its id."""
         values = {name: choices.written(value, f"config[{name!r}]") for name, value in config.items()}
         return str(_send(self._api, self._sweep(), "add", config=values)["id"])
 
     def ask(self) -> AskedTrial | None:
-        """Starts the next trial of a sweep without a function. None if no trial is left."""
         sweep = self._sweep()
         state = _send(self._api, sweep, "ask")
         return None if state is None else AskedTrial(self._api, sweep, state)
 
-    def tell(
-        self, trial: AskedTrial | int, value: Metrics | None = None, *, state: Literal["pruned", "failed"] | None = None
-    ) -> None:
-        """Ends a trial of `ask` with its result, or else with a state."""
+    def tell(self, trial: AskedTrial | int, value: Metrics | None, state: str | None) -> None:
         if state not in (("pruned", "failed") if value is None else (None,)):
             raise ValueError("tell needs either a value, or the state 'pruned' or 'failed'")
         sweep, number = (trial._sweep, trial.number) if isinstance(trial, AskedTrial) else (self._sweep(), trial)
@@ -89,10 +84,6 @@ class SweepCalls(abc.ABC):
             _send(self._api, sweep, "prune", trial=number)
 
     def copy_checkpoint(self, checkpoint: Mapping[str, Any], folder: str | os.PathLike[str]) -> Path:
-        """Downloads a sweep's checkpoint that is a folder into a new or empty folder, and returns its path.
-
-        The disk needs room for twice the size of the checkpoint.
-        """
         sweep, trial, digest = _address_of(checkpoint)
         target = Path(folder).absolute()
         target.mkdir(parents=True, exist_ok=True)

@@ -1,82 +1,73 @@
-"""Collects the contents of one upload."""
+"""Uploads a YAML file with its folder, and waits for the job that applies it."""
 
-import re
 import sys
-from collections.abc import Callable
-from contextlib import AbstractContextManager
+import time
+from collections.abc import Mapping
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any
+from typing import Any
 
+from mobula._client.api import Api, path_of
 from mobula._client.archive import pack
-from mobula._client.program import Program
-from mobula._libraries.settings import OTHER_WORK
-from mobula._names import MAIN, folder_of, has_name, import_name, is_interactive, require_code, target_of
-from mobula._snapshot import environment, reader
-from mobula._values import pickles
+from mobula._errors import DefinitionError, Mistake
+from mobula._settings import preview
+from mobula._values.plain import json_bytes, to_json
 
-if TYPE_CHECKING:
-    from mobula._snapshot.writer import Snapshot
-
-Code = Callable[..., object] | str
-
-_NAMES_OF_NOTEBOOK = ("__session__", "__vsc_ipynb_file__", "__file__")
-"""Jupyter and editors put the notebook's path into one of these globals."""
+_INPUT_FILE = ".mobula-input.json"
+"""`DefinitionCommand` reads it in Java."""
+_QUIET_SECONDS = 15
 
 
 class Upload:
-    """A folder, further files, and the snapshot of the code that no worker can import."""
+    """A file, and the folder that travels with it. The default is the file's own folder."""
 
-    def __init__(self, code: Code | None, folder: Path | None) -> None:
-        """Without code, it is the upload of a YAML file."""
-        is_named = code is None or isinstance(code, str) or has_name(code)
-        self.folder = folder or (folder_of(code) if callable(code) else Path.cwd())
-        self.files: dict[str, bytes] = {}
-        self.is_by_value = not is_named or import_name(sys.modules[MAIN]) == MAIN
-        """Whether the code of the main program travels in the snapshot. Otherwise workers import its script."""
-        self.step = OTHER_WORK
-        self._snapshot: Snapshot | None = None
-        self._needs_snapshot = False
-        """False if the snapshot only has classes that stored values might need."""
-        self.target = code if code is None or isinstance(code, str) else self._add(code)
+    def __init__(self, api: Api, file: Path, folder: Path | None) -> None:
+        file = file.resolve(strict=True)
+        self._api, self._folder = api, (folder or file.parent).resolve()
+        if not file.is_relative_to(self._folder):
+            raise ValueError(
+                f"{file} is not in the uploaded folder {self._folder}. Move it, or change connect(folder=…)"
+            )
+        self._name = file.relative_to(self._folder).as_posix()
 
-    def adding_code(self) -> AbstractContextManager[None]:
-        """The classes and functions of the values that are pickled in this context travel too."""
-        return pickles.naming_main(self._add)
+    def start(self, input: Mapping[str, object] | None, query: Mapping[str, str | None]) -> str:
+        """Returns the id of the run."""
+        given = None if input is None else to_json(dict(input), "The input", converts=True)
+        files = {} if given is None else {_INPUT_FILE: json_bytes(given)}
+        if preview.is_on():
+            preview.end(self._outcome("preview", files, query)["notes"])
+        return str(_with_notes_printed(self._outcome("start", files, query))["run"])
 
-    def add_classes(self) -> None:
-        """For code that reads the values of an earlier upload."""
-        has_classes = any(isinstance(one, type) and one.__module__ == MAIN for one in reader.main_globals().values())
-        if self.is_by_value and self.target is not None and has_classes:
-            self._open_snapshot().add_classes()
+    def register(self) -> None:
+        _with_notes_printed(self._outcome("register", {}, {}))
 
-    def packed(self, program: Program) -> AbstractContextManager[IO[bytes]]:
-        """Leaves out notebooks, because each save changes them, although their code does not travel in them."""
-        with self.adding_code():
-            files = self.files | program.files_for(self.target, self.folder, self._snapshot, self.step)
-        if self._needs_snapshot:
-            files |= {f"{environment.FOLDER_IN_UPLOAD}/{name}": file for name, file in environment.files().items()}
-        if self._snapshot is None:
-            return pack(self.folder, files, _own_notebook())
-        return pack(self.folder, files | self._snapshot.files(), [*_own_notebook(), "*.ipynb"])
+    def deploy(self) -> None:
+        _with_notes_printed(self._outcome("deploy", {}, {}))
 
-    def _add(self, code: Any) -> str:
-        require_code(code)
-        if has_name(code) and not (self.is_by_value and code.__module__ == MAIN):
-            return target_of(code)
-        self._needs_snapshot = True
-        return self._open_snapshot().add(code)
-
-    def _open_snapshot(self) -> "Snapshot":
-        if self._snapshot is None:
-            reader.require_cloudpickle()
-            from mobula._snapshot.writer import Snapshot
-
-            self._snapshot = Snapshot(self.folder)
-        return self._snapshot
+    def _outcome(self, action: str, files: Mapping[str, bytes], query: Mapping[str, str | None]) -> Any:
+        with pack(self._folder, files) as archive:
+            outcome = self._api.change("POST", "/definitions", archive, action=action, file=self._name, **query)
+        told_at = time.monotonic()
+        while outcome["state"] == "running":
+            if time.monotonic() - told_at > _QUIET_SECONDS:
+                last = "".join(f" Its last line: {line}" for line in outcome["output"][-1:])
+                text = f"mobula: Waiting for {outcome['id']} to {action} {self._name}.{last}"
+                print(text, file=sys.stderr, flush=True)
+                told_at = time.monotonic()
+            outcome = self._api.get(path_of("definitions", outcome["id"]), waitMillis=5000)
+        if outcome["state"] == "failed":
+            raise _refusal(outcome)
+        return outcome
 
 
-def _own_notebook() -> list[str]:
-    """The pattern for the file whose cells this program runs, if that is known."""
-    known = reader.main_globals() if is_interactive(sys.modules[MAIN]) else {}
-    names = [Path(str(known[key])).name for key in _NAMES_OF_NOTEBOOK if key in known]
-    return ["/" + re.sub(r"[*?[\\]", r"\\\g<0>", name) for name in names if name.endswith((".ipynb", ".py"))]
+def _with_notes_printed(outcome: Mapping[str, Any]) -> Mapping[str, Any]:
+    for line in outcome["notes"]:
+        print(f"mobula: {line.removeprefix('mobula: ')}", file=sys.stderr)
+    return outcome
+
+
+def _refusal(outcome: Mapping[str, Any]) -> DefinitionError:
+    mistakes = [Mistake(*(one[field] for field in Mistake._fields)) for one in outcome["mistakes"]]
+    lines = [f"{file}:{line}:{column}: {text}" for file, line, column, text in mistakes]
+    if "message" in outcome:
+        lines.append(outcome["message"])
+    return DefinitionError(outcome["code"], "\n".join(lines or outcome["output"]), mistakes)

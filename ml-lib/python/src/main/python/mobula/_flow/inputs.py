@@ -1,18 +1,13 @@
-"""Writes the inputs of a run, and the options of a sweep or a training run, as files of an upload."""
+"""Writes the options of a sweep, a training run or a deployment in the form that Java reads from workflow files."""
 
 import re
 from collections.abc import Mapping
 from typing import Any
 
-from mobula._errors import DefinitionError, UnfitValue
+from mobula._errors import DefinitionError
 from mobula._flow import samplers
 from mobula._values import choices, values
-from mobula._values.plain import for_python, json_bytes, to_json
-
-INPUT_FILE = ".mobula-input.json"
-
-_PICKLES = ".pickles"
-"""The key of the input that lists the pickles. JSON never holds their bytes, because strangers may write JSON."""
+from mobula._values.plain import json_bytes, to_json
 
 _MAX_BYTES, _MAX_VALUES = 1 << 20, 100_000
 """The limits of a YAML file."""
@@ -57,37 +52,6 @@ def deployment_file(name: str, target: object, options: Mapping[str, object], li
         listen = {key_of(str(option)): value for option, value in listen.items()}
     listener = {} if listen is None else {"listen": to_json(listen, "listen")}
     return options_file({"deployments": {name: {"python": target, **keys}}, **listener}, keys)
-
-
-def python_input(
-    arguments: Mapping[str, object], place: str, names: Mapping[str, str] | None = None
-) -> dict[str, bytes]:
-    """The files from which Python code gets these arguments like their pickle.
-
-    Args:
-        names: the name of the input for each argument, if they differ.
-    """
-    encoder = values.Encoder()
-    try:
-        encoded = encoder.encode(for_python(dict(arguments)), place)
-    except UnfitValue as unfit:
-        raise TypeError(str(unfit)) from None
-    plain, files, listed = {}, {}, list[dict[str, str]]()
-    for key in arguments:
-        name = names[key] if names else key
-        if kind := values.pickled_type(encoded[key]):
-            files[f".mobula/inputs/{len(listed)}"] = b"".join(encoder.blobs[encoded[key][values.TAG][1]])
-            listed.append({"input": name, "type": kind})
-        else:
-            plain[name] = encoded[key]
-    return files | {INPUT_FILE: json_file(plain | ({_PICKLES: listed} if listed else {}))}
-
-
-def step_options(options: Mapping[str, object]) -> tuple[dict[str, Any], dict[str, Any], dict[str, bytes]]:
-    """The keys of a step `sweep` or `train`, the inputs of its workflow, and their files."""
-    keys, arguments, names = step_keys(options)
-    files = python_input(arguments, "with_", names) if isinstance(keys.get("with"), dict) else {}
-    return keys, {input: {"type": "any", "default": None} for input in names.values()}, files
 
 
 def step_keys(options: Mapping[str, object]) -> tuple[dict[str, Any], Mapping[str, object], dict[str, str]]:

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar
 
 from mobula._names import signature_of
+from mobula._values.plain import is_json
 
 if TYPE_CHECKING:
     from mobula._flow.steps import Steps
@@ -18,6 +19,7 @@ R = TypeVar("R")
 _NO_STEPS: Any = object()
 _INPUT_TYPES: tuple[type, ...] = (str, int, float, bool, list, dict)
 """In the place of `w`, these are a mistake. Any other object may be the stand-in of a test."""
+_TYPES = {"str": "TEXT", "int": "INTEGER", "float": "NUMBER", "bool": "BOOLEAN", "list": "LIST", "dict": "OBJECT"}
 
 
 class Workflow(Generic[P, R]):
@@ -49,6 +51,20 @@ class Workflow(Generic[P, R]):
     def input(self, *args: P.args, **kwargs: P.kwargs) -> dict[str, Any]:
         """The arguments by the names of their parameters."""
         return dict(self.signature.bind(*args, **kwargs).arguments)
+
+
+def inputs_of(workflow: Workflow[..., Any]) -> list[dict[str, object]]:
+    """Its parameters, each as a `PythonFlow.Input` in Java."""
+    return [_input(parameter) for parameter in workflow.signature.parameters.values()]
+
+
+def _input(parameter: inspect.Parameter) -> dict[str, object]:
+    annotation = parameter.annotation
+    text = annotation if isinstance(annotation, str) else getattr(annotation, "__name__", "")
+    is_required = parameter.default is parameter.empty
+    fallback = parameter.default if is_json(parameter.default) else None
+    kind = "ANY" if "|" in text else _TYPES.get(text.partition("[")[0], "ANY")
+    return {"name": parameter.name, "type": kind, "required": is_required, "fallback": fallback}
 
 
 def require_workflow(value: object) -> None:

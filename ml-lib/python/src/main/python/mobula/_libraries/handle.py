@@ -4,14 +4,6 @@ import functools
 from collections.abc import Callable
 from typing import Any
 
-from mobula._errors import MobulaError
-
-
-def newest_url(deployment: str, listeners: list[str]) -> str:
-    if not listeners:
-        raise MobulaError("NOT_FOUND", f"No listener serves {deployment}. Deploy it with `listen`")
-    return listeners[-1].rstrip("/")
-
 
 class DeploymentHandle:
     """Each method runs on one replica and returns its result. It raises MobulaError if the replica's method fails."""

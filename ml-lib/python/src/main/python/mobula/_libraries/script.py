@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 from mobula._flow.inputs import check_argument_name
-from mobula._libraries import preview
+from mobula._libraries import named
 from mobula._libraries.settings import OTHER_WORK, CodeReads, StepStart
 from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
@@ -19,7 +19,7 @@ from mobula._remote.actors import ActorClass, ActorHandle, ActorMethod
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
-from mobula._settings import checksums, logs
+from mobula._settings import checksums, logs, preview
 from mobula._snapshot import VALUES_FILE, WORK, environment, sent_code
 from mobula._snapshot.digest import digest
 from mobula._snapshot.module_path import editable_roots, own_roots
@@ -63,7 +63,7 @@ class Script:
     Java can read those values only as long as this object exists, unless it has saved them.
     """
 
-    def __init__(self, code: Code, *, outlives_program: bool) -> None:
+    def __init__(self, code: Code | None, *, outlives_program: bool) -> None:
         program = current().settings
         self._folder = (program.folder if program else Path.cwd()).resolve()
         self._outlives_program = outlives_program
@@ -72,7 +72,7 @@ class Script:
         self._positional: list[str] = []
         self._named: dict[str, str] = {}
         self._uses: list[str] = []
-        self.target = self.add_code(code)
+        self.target = "" if code is None else self.add_code(code)
 
     def add_code(self, code: Any) -> str:
         """Returns the `module:name` under which a worker finds it."""
@@ -85,6 +85,10 @@ class Script:
             target = target_of(code) if has_name(code) and code.__module__ != MAIN else self._snapshot.add(code)
         self._uses.append(target)
         return target
+
+    def add_classes(self) -> None:
+        """For code that reads the values which an earlier program has stored."""
+        self._snapshot.add_classes()
 
     def add_model(self, model: object) -> None:
         """Adds the first argument of a constructor."""
@@ -147,7 +151,8 @@ class Script:
             "top": current().project_top,
             "imports": [*map(str, [*own_roots(), *editable_roots(), self._folder])],
             "outlivesProgram": self._outlives_program,
-            "files": environment.files() | setting_files | files,
+            "files": environment.files() | named.present().files(has_env=False) | setting_files | files,
+            "variables": dict(named.present().env),
             "leftOut": [*needs.left_out, *map(str, self._folder.glob("*.ipynb"))],
             "preload": list(needs.preload),
             "versions": versions,

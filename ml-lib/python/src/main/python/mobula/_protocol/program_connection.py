@@ -6,7 +6,7 @@ import os
 import socket
 import sys
 import threading
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from queue import Empty, SimpleQueue
 
 from mobula._protocol.child_jvm import MAX_EXIT_SECONDS, ChildJvm
@@ -30,8 +30,10 @@ class ProgramConnection(Connection):
 
     copy_threads = min(4, os.cpu_count() or 1)
 
-    def __init__(self, shows_output: bool, java_options: Sequence[str] = ()) -> None:
-        self._jvm = ChildJvm([*java_options, _MAIN])
+    def __init__(
+        self, shows_output: bool, java_options: Sequence[str] = (), variables: Mapping[str, str] | None = None
+    ) -> None:
+        self._jvm = ChildJvm([*java_options, _MAIN], variables)
         super().__init__(self._jvm.channel, self._print)
         self._pid = os.getpid()
         self._shows_output = shows_output

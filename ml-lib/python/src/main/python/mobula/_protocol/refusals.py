@@ -36,6 +36,7 @@ _PYTHON_WORDS = {
     "Read it with find(…), wait for its end,": "Wait for its end,",
     "Test the trainable with a single configuration, or set retry(…)": "Fix the function, or set retry",
     "Run.retryFrom(path)": "retry(from_step=path)",
+    "so --if-changed has no effect": "so if_changed has no effect",
     "maxRetries(0)": "max_retries=0",
     "Raise maxRetries": "Raise max_retries",
     "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",
@@ -52,7 +53,7 @@ def exception(refusal: Refusal) -> BaseException:
     if raised is not None and code == "TASK_FAILED":
         return task_error(*pickle.loads(raised))
     if code == "IllegalArgumentException":
-        return ValueError(refusal.message)
+        return ValueError(in_python_words(refusal.message))
     error = _CLASSES.get(code, MobulaError)(code, in_python_words(refusal.message) + _REMEDIES.get(code, ""))
     if code == "TASK_CANCELLED":  # Ray raises either class, depending on whether the task has begun
         return of_both_classes(error, "")

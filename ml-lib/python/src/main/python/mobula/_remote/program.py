@@ -11,7 +11,7 @@ import tempfile
 import threading
 import warnings
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from mobula._errors import MobulaError
 from mobula._launcher import launcher
@@ -42,6 +42,25 @@ _lock = threading.RLock()
 _cluster: str | None = None
 """The address to which this program has connected."""
 _variables: dict[str, str] = {}
+
+
+class Selection(NamedTuple):
+    """Chooses a cluster and a project. None stands for the default of the Mobula folder."""
+
+    address: str | None
+    token: str | None
+    project: str | None
+
+    def with_defaults(self) -> "Selection":
+        """Fills the gaps from MOBULA_ADDRESS, MOBULA_TOKEN and MOBULA_PROJECT."""
+        return Selection(*(one or os.environ.get(name) or None for name, one in zip(_SELECTING, self, strict=True)))
+
+    def variables(self) -> dict[str, str]:
+        return {name: one for name, one in zip(_SELECTING, self, strict=True) if one}
+
+
+_SELECTING = ("MOBULA_ADDRESS", "MOBULA_TOKEN", "MOBULA_PROJECT")
+_DEFAULT = _selection = Selection(None, None, None)
 
 
 def current() -> Connection:
@@ -83,8 +102,23 @@ def init(
         elif isinstance(connection.active, WorkerConnection):
             _join(connection.active, address, given)
         else:
-            connection.active = _start(address, log_to_driver, given)
+            connection.active = _start(address, log_to_driver, given, _DEFAULT)
     return _Session(current().namespace, _cluster or ("auto" if isinstance(current(), WorkerConnection) else "local"))
+
+
+def init_for(wanted: Selection, folder: Path | None) -> None:
+    """Connects this program to the cluster of a client. Does nothing if it has a connection."""
+    with _lock:
+        if connection.active is None:
+            given = {"runtime_env": {"working_dir": str(folder)}} if folder else {}
+            connection.active = _start(wanted.address or "auto", True, given, wanted)
+
+
+def selection() -> Selection | None:
+    """The cluster of this program. None if the program is embedded."""
+    if isinstance(current(), WorkerConnection):
+        return _DEFAULT.with_defaults()
+    return _selection if _cluster else None
 
 
 def _checked(given: dict[str, Any]) -> dict[str, Any]:
@@ -117,10 +151,11 @@ def _compiler_options(address: str | None) -> list[str]:
     return ["-XX:TieredStopAtLevel=1"] * is_local(address)
 
 
-def _start(address: str | None, shows_output: bool, given: options.Given) -> Connection:
-    global _cluster, _variables
+def _start(address: str | None, shows_output: bool, given: options.Given, wanted: Selection) -> Connection:
+    global _cluster, _variables, _selection
     refuse_misspelt(os.environ)
-    opened = ProgramConnection(shows_output, [*_compiler_options(address), *_java_options(given)])
+    flags = [*_compiler_options(address), *_java_options(given)]
+    opened = ProgramConnection(shows_output, flags, os.environ | wanted.variables())
     opened.program = os.urandom(8).hex()
     opened.namespace = given.get("namespace", opened.program)
     try:
@@ -133,6 +168,7 @@ def _start(address: str | None, shows_output: bool, given: options.Given) -> Con
         opened.close()
         raise
     _cluster, _variables = settings.get("address"), options.variables(given)
+    _selection = wanted._replace(address=None if address == "auto" else address).with_defaults()
     if _cluster and "IPython" in sys.modules and (shell := sys.modules["IPython"].get_ipython()):
         shell.events.register("post_run_cell", _await_output)
     return opened

@@ -7,9 +7,6 @@ from importlib import resources
 from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._snapshot.reader import PYTHON
 
-FOLDER_IN_UPLOAD = ".mobula/environment"
-"""`ProgramEnvironment` reads it in Java."""
-
 
 def files() -> dict[str, bytes]:
     """The project gets those that it lacks. Cloudpickle travels as a copy, because a user's lock must stay as it is."""

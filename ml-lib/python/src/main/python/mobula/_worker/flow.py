@@ -1,7 +1,6 @@
 """The roles of durable workflows: the workflow's function, and one of its tasks."""
 
 import contextlib
-import inspect
 import os
 import traceback
 from collections.abc import Mapping
@@ -12,18 +11,17 @@ from mobula._errors import StepFailed
 from mobula._flow import changed_globals, failures, remote_functions
 from mobula._flow.changed_globals import ChangedGlobals, StepChanges
 from mobula._flow.steps import Steps
-from mobula._flow.workflow import Workflow
+from mobula._flow.workflow import Workflow, inputs_of
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection, ask
 from mobula._remote import exits
 from mobula._settings import checksums
 from mobula._snapshot.code_hash import project_roots
-from mobula._values.plain import for_any_language, for_python, is_json
+from mobula._values.plain import for_any_language, for_python
 from mobula._worker import folders, hook, reads
 from mobula._worker.targets import resolve
 
 _LISTS = ("pyproject.toml", "requirements.txt")
-_TYPES = {"str": "TEXT", "int": "INTEGER", "float": "NUMBER", "bool": "BOOLEAN", "list": "LIST", "dict": "OBJECT"}
 
 
 def describe(target: str) -> dict[str, object]:
@@ -35,7 +33,7 @@ def describe(target: str) -> dict[str, object]:
         if mistake is None:
             raise
         return {"inputs": [], "mistake": mistake}
-    return {"inputs": [_input(parameter) for parameter in workflow.signature.parameters.values()], "mistake": None}
+    return {"inputs": inputs_of(workflow), "mistake": None}
 
 
 def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object:
@@ -92,15 +90,6 @@ def _load(target: str) -> Workflow[..., Any]:
     if not isinstance(found, Workflow):
         raise TypeError(f"{target} is not a workflow. Put @mobula.workflow before its definition")
     return found
-
-
-def _input(parameter: inspect.Parameter) -> dict[str, object]:
-    annotation = parameter.annotation
-    text = annotation if isinstance(annotation, str) else getattr(annotation, "__name__", "")
-    is_required = parameter.default is parameter.empty
-    fallback = parameter.default if is_json(parameter.default) else None
-    kind = "ANY" if "|" in text else _TYPES.get(text.partition("[")[0], "ANY")
-    return {"name": parameter.name, "type": kind, "required": is_required, "fallback": fallback}
 
 
 def _mistake(error: BaseException | None) -> dict[str, object] | None:

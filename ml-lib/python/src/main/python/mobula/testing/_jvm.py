@@ -37,14 +37,14 @@ class Jvm:
             self.folder = resources.enter_context(socket_folder())
             jvm = ChildJvm(["io.mobula.python.testing.KitMain"], self._variables | {"MOBULA_DIR": self.folder})
             resources.callback(jvm.end)
-            self._connection = resources.enter_context(contextlib.closing(Connection(jvm.channel, lambda _: None)))
+            self.connection = resources.enter_context(contextlib.closing(Connection(jvm.channel, lambda _: None)))
             self._resources, self._is_running = resources.pop_all(), True
 
     def ask(self, replacements: Replacements, kind: str, *arguments: object) -> Any:
         """Waits for the answer, and meanwhile calls replacements on this thread."""
         __tracebackhide__ = True
         try:
-            question = self._connection.question(kind, *arguments)
+            question = self.connection.question(kind, *arguments)
         except UnfitValue as unfit:
             raise TypeError(str(unfit).replace(f"The value for '{kind}'", "The input", 1)) from None
         if not self._asking.acquire(blocking=False):
@@ -58,7 +58,7 @@ class Jvm:
             raise RuntimeError("Mobula's JVM has ended. The test's output may say why")
         if isinstance(reply, Refusal):
             raise _ERRORS.get(reply.types[0], RuntimeError)(reply.message)
-        return self._connection.answer_in(reply)
+        return self.connection.answer_in(reply)
 
     def _await_reply(self, replacements: Replacements, question: Ask) -> Reply:
         __tracebackhide__ = True
@@ -71,7 +71,7 @@ class Jvm:
 
         try:
             with arrival:
-                self._connection.ask_later(question, take)
+                self.connection.ask_later(question, take)
                 while arrival not in wait([arrival, replacements.listener]):
                     replacements.answer_one()
         except BaseException:  # the JVM still works on the question

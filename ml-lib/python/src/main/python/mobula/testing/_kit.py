@@ -2,22 +2,24 @@
 
 import inspect
 import os
+import pickle
 import sys
 import tempfile
-import zipfile
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from typing import Any, Generic, ParamSpec, TypeVar
 
-from mobula._client.program import Program
-from mobula._client.upload import Upload
 from mobula._errors import RunFailed
 from mobula._flow.options import Seconds, millis
 from mobula._flow.workflow import Workflow, require_workflow
+from mobula._libraries import named
 from mobula._libraries.runs import RunCalls
-from mobula._names import folder_of, has_name
-from mobula._settings.variables import check_named
+from mobula._names import MAIN, folder_of, has_name, target_of
+from mobula._remote import received_settings
+from mobula._remote.settings import ProgramSettings
+from mobula._snapshot import environment
+from mobula._snapshot.writer import Snapshot
 from mobula._values.plain import for_python
 from mobula.testing._jvm import Jvm
 from mobula.testing._replacements import Replacements
@@ -66,9 +68,7 @@ class TestKit:
         secrets: Mapping[str, str] | None = None,
     ) -> None:
         """Sets these options of `mobula.connect` for the next runs."""
-        program = Program(dict(env or {}), dict(secrets or {}), None)
-        check_named(program.env, program.secrets)
-        self._program, self._folder = program, None if folder is None else Path(folder)
+        self._variables, self._folder = named.checked(env, secrets), None if folder is None else Path(folder)
 
     def set_secret(self, name: str, value: str) -> None:
         """Stores a secret that only this kit has."""
@@ -150,14 +150,17 @@ class TestKit:
                 self._ask("close")
 
     def _load(self, workflow: Workflow[..., Any]) -> None:
-        """Gives Java the files that a client would upload."""
+        """Gives Java the workflow's folder, and the files for the code and the globals that no import gives."""
         require_workflow(workflow)
-        upload = Upload(workflow, self._folder or _folder_of(workflow))
-        with tempfile.TemporaryDirectory() as copy:
-            with upload.packed(self._program) as file, zipfile.ZipFile(file) as archive:
-                for entry in archive.infolist():
-                    os.chmod(archive.extract(entry, copy), entry.external_attr >> 16)
-            self._ask("load", copy, sys.executable, upload.target)
+        folder = (self._folder or _folder_of(workflow)).resolve()
+        snapshot = Snapshot(folder)
+        target = target_of(workflow) if has_name(workflow) and workflow.__module__ != MAIN else snapshot.add(workflow)
+        files = environment.files() | self._variables.files(has_env=True) | snapshot.files()
+        own = ProgramSettings(self._jvm.connection, folder, None).stored()
+        if own.changes:
+            settings = received_settings.NONE._replace(changes=own.changes, epochs=own.epochs)
+            files[received_settings.FILE] = pickle.dumps(settings, 5)
+        self._ask("load", {"folder": str(folder), "interpreter": sys.executable, "target": target, "files": files})
 
     def _start(self, input: dict[str, Any]) -> TestRun[Any]:
         return TestRun(self._ask, self._ask("start", for_python(input)))

@@ -136,8 +136,6 @@ class GuidesProcessIT {
             try {
                 useCluster(terminal, terminal.run(command("./mobula cluster up --nodes 1")));
                 terminal.save("docs/guides/rents/.gitignore", "2025.csv");
-                String refusal = terminal.run(command("! " + deploy + "2025"));
-                terminal.save("docs/guides/rents/.mobulaignore", find("add the line (\\S+) to", refusal));
                 terminal.run(command(deploy + "2025"));
                 String failure = terminal.run(command(ask + "'{\"area\": 1e308}'"));
 

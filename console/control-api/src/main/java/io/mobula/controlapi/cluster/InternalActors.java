@@ -10,7 +10,7 @@ final class InternalActors {
     /** A type and, for those that have one, the name. Both are compared, because a program may use the same type name. */
     private static final Pattern TYPE_AND_NAME = Pattern.compile(
             "StepHost steps-.+|Decider decider-.+|AttachedRuns\\$Holder run-holder-.+|ReportInbox |(StepRelay\\$)?RelayedLines "
-                    + "|Mailbox train .+ mailbox|TrialHost trials-.+|Starter starter .+|UploadHost upload-host|key shard .+");
+                    + "|Mailbox train .+ mailbox|TrialHost trials-.+|Starter starter .+|key shard .+");
 
     private InternalActors() {}
 

@@ -6,7 +6,6 @@ import io.mobula.cli.job.JobNames;
 import io.mobula.cli.job.ShellRequest;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +28,6 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     /** The key in the metadata that marks the job. */
     static final String MARK = "mobula.definition";
 
-    /** The key in the metadata that tells the job from those of {@link EarlierDefinitions}. */
-    static final String REPORTS_OUTCOME = "mobula.outcome";
-
     /**
      * The same for every job. The uploaded folder is left out of the class path, which would otherwise travel as the
      * program's code.
@@ -45,7 +41,6 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     /** The node's variables that tell where packages, models, certificates and caches are. Other jobs do not get them. */
     private static final Pattern INHERITED = Pattern.compile("(UV|MLFLOW)_\\w+|SSL_CERT_(FILE|DIR)|XDG_\\w+_HOME");
 
-    private static final String LEAVE_HOST = "--leave-host";
     private static final List<String> TEXT_OPTIONS = List.of("key", "retry", "from", "source", "env");
 
     static DefinitionCommand of(ApiRequest request) {
@@ -54,7 +49,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         if (file.startsWith("/") || List.of(file.split("/", -1)).contains(".."))
             throw ApiException.badRequest(
                     "The file %s is not inside the folder. Give its path in the zip file.".formatted(file));
-        allow(request, List.of("input", "key", "retry", "from", "ifChanged", "quick"), "start", "preview");
+        allow(request, List.of("input", "key", "retry", "from", "ifChanged"), "start", "preview");
         allow(request, List.of("source", "takeOver", "dropWaiting"), "register", "plan", "apply");
         allow(request, List.of("env"), "start", "preview", "register", "plan", "apply");
         allow(request, List.of("prune"), "plan", "apply");
@@ -64,7 +59,6 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
         request.query("takeOver").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--take-over"));
         request.query("dropWaiting").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--drop-waiting"));
         request.query("prune").filter(Boolean::parseBoolean).ifPresent(_ -> options.add("--prune"));
-        request.query("quick").filter(Boolean::parseBoolean).ifPresent(_ -> options.add(LEAVE_HOST));
         return new DefinitionCommand(action, file, options, request.query("input"));
     }
 
@@ -76,24 +70,19 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
                         .formatted(name, String.join(" or ", actions)));
     }
 
-    /** Whether the caller needs no job, and wants only a new run. */
-    boolean isQuickStart() {
-        return action.equals("start") && options.equals(List.of(LEAVE_HOST)) && input.isEmpty();
-    }
-
     /** @param hasInputFile whether the zip file has the entry {@link #INPUT_FILE} */
-    ShellRequest toJob(Path zip, boolean hasInputFile) throws IOException {
+    ShellRequest toJob(Path zip, boolean hasInputFile) {
         if (hasInputFile && (input.isPresent() || !List.of("start", "preview").contains(action)))
             throw ApiException.badRequest(
                     "The zip file has an input in %s. That needs the action start or preview, and no parameter input."
                             .formatted(INPUT_FILE));
         return new ShellRequest(
-                JobNames.from(action + "-" + ClientFile.definedName(zip, file).orElse(file)),
+                JobNames.from(action + "-" + file),
                 SHELL_LINE,
                 Optional.of(zip),
                 variables(command(hasInputFile)),
                 Optional.empty(),
-                Map.of(MARK, action, REPORTS_OUTCOME, "json"));
+                Map.of(MARK, action));
     }
 
     private JobCommand command(boolean hasInputFile) {

@@ -1,7 +1,5 @@
 package io.mobula.controlapi.definitions;
 
-import io.mobula.api.error.MobulaException;
-import io.mobula.api.error.TaskFailedException;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.job.LogLines;
@@ -14,7 +12,6 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.report.Job;
 import io.mobula.submit.WorkingDirectory;
-import io.mobula.workflow.file.cli.QuickStart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Accepts definitions with their code, and tells their outcome. */
@@ -35,15 +31,11 @@ public final class DefinitionOperations implements Operations {
     /** The lines of the view, and those of the outcome. */
     private static final int MAX_LINES = 2_000;
 
-    /** The zip file of a quick start passes through the heap. */
-    private static final int MAX_QUICK_BYTES = 16 << 20;
-
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private final ClusterReads reads;
-    private static final long MAX_QUICK_UNPACKED_BYTES = 64 << 20;
-
     private static final Semaphore UPLOADS = new Semaphore(MAX_UPLOADS, true);
+
+    private final ClusterReads reads;
 
     public DefinitionOperations(ClusterReads reads) {
         this.reads = reads;
@@ -63,11 +55,6 @@ public final class DefinitionOperations implements Operations {
             Path zip = folder.path().resolve("working-directory.zip");
             Files.copy(request.bytes(), zip);
             check(zip);
-            Optional<QuickStart> started = tryWithoutJob(command, zip);
-            if (started.isPresent()) {
-                request.setAuditSubject(started.get().run());
-                return new Reply.Json(202, DefinitionView.of(started.get()));
-            }
             job = reads.jobService().submit(reads.target(), command.toJob(zip, hasInput(zip)));
         } finally {
             UPLOADS.release();
@@ -77,17 +64,6 @@ public final class DefinitionOperations implements Operations {
         return new Reply.Json(202, view(job, request.millis("waitMillis")));
     }
 
-    private Optional<QuickStart> tryWithoutJob(DefinitionCommand command, Path zip) throws IOException {
-        if (!command.isQuickStart() || Files.size(zip) > MAX_QUICK_BYTES || hasLargeFiles(zip)) return Optional.empty();
-        try {
-            return QuickStart.tryStart(reads.backend().session(), Files.readAllBytes(zip), command.file());
-        } catch (TaskFailedException failed) {
-            throw failed.getCause() instanceof MobulaException refusal
-                    ? refusal
-                    : ApiException.conflict(failed.detail());
-        }
-    }
-
     private static void check(Path zip) {
         try {
             WorkingDirectory.check(zip);
@@ -95,13 +71,6 @@ public final class DefinitionOperations implements Operations {
             throw ApiException.badRequest(
                     "The body cannot be used: %s. Send a zip file of the project's folder, without large data."
                             .formatted(refused.getMessage()));
-        }
-    }
-
-    /** A Python project does not save those, so they travel as the files of a job. */
-    private static boolean hasLargeFiles(Path file) throws IOException {
-        try (var zip = new ZipFile(file.toFile())) {
-            return zip.stream().mapToLong(ZipEntry::getSize).sum() > MAX_QUICK_UNPACKED_BYTES;
         }
     }
 

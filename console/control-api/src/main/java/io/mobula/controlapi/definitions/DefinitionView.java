@@ -3,7 +3,6 @@ package io.mobula.controlapi.definitions;
 import io.mobula.api.spi.CommandOutcome;
 import io.mobula.cli.OutcomeJson;
 import io.mobula.report.Job;
-import io.mobula.workflow.file.cli.QuickStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,12 +10,12 @@ import java.util.stream.Stream;
 /**
  * The state of an uploaded definition, read from its job and the outcome that the job has reported.
  *
- * @param id the id of the job; empty after a quick start
+ * @param id the id of the job
  * @param code present after a failure
  * @param notes the output without the line that names the run
  */
 record DefinitionView(
-        Optional<String> id,
+        String id,
         String state,
         Optional<String> run,
         Optional<String> code,
@@ -30,14 +29,13 @@ record DefinitionView(
     private static final int MAX_LINES = 1_000;
 
     static DefinitionView of(Job job, List<String> lines) {
-        OutcomeJson.Output read =
-                EarlierDefinitions.includes(job) ? EarlierDefinitions.read(lines) : OutcomeJson.read(lines);
+        OutcomeJson.Output read = OutcomeJson.read(lines);
         List<String> notes = last(read.before());
         List<String> output = last(
                 Stream.concat(read.before().stream(), read.after().stream()).toList());
         CommandOutcome.Fields outcome = read.outcome().orElse(CommandOutcome.Fields.NONE);
         Optional<String> none = Optional.empty();
-        Optional<String> id = Optional.of(job.id());
+        String id = job.id();
         if (!job.hasEnded()) return new DefinitionView(id, "running", none, none, none, List.of(), notes, output);
         if (job.state() == Job.State.SUCCEEDED)
             return new DefinitionView(id, "succeeded", outcome.run(), none, none, List.of(), notes, output);
@@ -51,12 +49,6 @@ record DefinitionView(
                 isWrong ? outcome.mistakes() : List.of(),
                 notes,
                 output.isEmpty() ? job.cause().stream().toList() : output);
-    }
-
-    static DefinitionView of(QuickStart started) {
-        Optional<String> none = Optional.empty();
-        List<String> output = last(started.output());
-        return new DefinitionView(none, "succeeded", Optional.of(started.run()), none, none, List.of(), output, output);
     }
 
     private static List<String> last(List<String> lines) {

@@ -47,12 +47,6 @@ paths:
           in: query
           description: With `retry`, the choice for the saved work of a sweep or training run that has changed.
           schema: { type: string, enum: [stop, keep, repeat] }
-        - name: quick
-          in: query
-          description: >-
-            Lets a new run of a Python function without a key start without a job. The answer then has no `id`.
-            The input must be in the entry `.mobula-input.json`, and not in the parameter `input`.
-          schema: { type: boolean }
         - name: source
           in: query
           description: The owner of the definitions, unless a `mobula.yaml` names it. For `register`, `plan` and `apply`.
@@ -109,9 +103,9 @@ components:
       pattern: "^[^\\x00-\\x1f]+$"
     Definition:
       type: object
-      required: [state, mistakes, notes, output]
+      required: [id, state, mistakes, notes, output]
       properties:
-        id: { type: string, description: The id of the job that reads the file. Only an answer to `quick` may lack it. }
+        id: { type: string, description: The id of the job that reads the file. }
         state:
           type: string
           enum: [running, succeeded, failed]

@@ -2,7 +2,6 @@ package io.mobula.controlapi.definitions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.controlapi.ApiFixture;
@@ -37,13 +36,6 @@ class DefinitionsProcessIT {
                 value: ${{ input.word }}
             """;
 
-    private static final String QUICK = """
-            import mobula
-            print("imported")
-            @mobula.workflow
-            def quick(w, word): return "first " + word
-            """;
-
     private static OneNode node;
     private static ApiFixture api;
 
@@ -67,8 +59,7 @@ class DefinitionsProcessIT {
                 Map.of("it's/echo.yaml", ECHO));
 
         assertEquals("echo-1", outcome.path("run").asString(""), outcome::toString);
-        assertEquals(
-                "[\"Started run echo-1\"]", outcome.get("output").toString(), "clients of f9ca2fbd drop this line");
+        assertEquals("[\"Started run echo-1\"]", outcome.get("output").toString());
         assertEquals("[]", outcome.get("notes").toString());
         String command =
                 api.get("/api/v1/jobs/" + outcome.get("id").asString()).ok().toString();
@@ -152,38 +143,22 @@ class DefinitionsProcessIT {
     }
 
     @Test
-    void aSecondQuickStartNeedsNoJobUnlessItHasAMistake() throws IOException {
-        String start = "action=start&file=flows:quick&quick=true";
-        var files = new HashMap<>(Map.of("flows.py", QUICK, ".mobula-input.json", "{\"word\": \"a\"}"));
-        var _ = upload(start, files);
-
-        files.put("flows.py", QUICK.replace("first", "second"));
-        JsonNode second = upload(start, files);
-        // On a busy machine, a cold host may need so long that a job takes the upload.
-        for (int tries = 0; tries < 5 && second.has("id"); tries++) second = upload(start, files);
-        assertFalse(second.has("id"), second::toString);
-        assertEquals("[\"imported\"]", second.get("notes").toString());
-        String run = "/api/v1/runs/" + second.get("run").asString();
-        var _ = node.await(run, now -> !now.at("/run/state").asString().equals("running"));
-        assertEquals("second a", api.get(run + "/value/download").text());
-
-        files.put("flows.py", "x = 1\ny = 1 / 0\n");
-        assertEquals(2, upload(start, files).at("/mistakes/0/line").asInt());
-    }
-
-    @Test
-    void aFunctionIsRegisteredWithTheScheduleBesideItAndKeepsIt() throws IOException {
-        String schedule = """
-                triggers: {schedule: {cron: "@yearly", start-paused: true}}
-                input: '{"word": "${{ 1 }}"}'
+    void anUploadedFunctionKeepsTheScheduleThatAProgramHasSet(@TempDir Path folder) throws Exception {
+        String flows = """
+                import mobula
+                @mobula.workflow
+                def yearly(w, word: str): return word
                 """;
-        var files = Map.of("flows.py", QUICK.replace("quick", "yearly"), ".mobula/schedule.yaml", schedule);
-        JsonNode outcome = upload("action=register&file=flows:yearly", files);
+        String program = flows + """
+                client = mobula.connect()
+                client.schedule(yearly, {"word": "${{ 1 }}"}, cron="@yearly", start_paused=True)
+                print(client.start_registered("yearly", {"word": "a"}).result())
+                """;
+        assertEquals("a\n", python(folder, "main.py", program));
+
+        JsonNode outcome = upload("action=register&file=flows:yearly&takeOver=true", Map.of("flows.py", flows));
 
         assertEquals("succeeded", outcome.get("state").asString(), outcome::toString);
-        JsonNode alone =
-                upload("action=register&file=flows:yearly", Map.of("flows.py", QUICK.replace("quick", "yearly")));
-        assertEquals("succeeded", alone.get("state").asString(), alone::toString);
         String trigger = api.get("/api/v1/triggers/yearly.schedule").ok().toString();
         assertTrue(trigger.contains("${{ 1 }}"), trigger);
     }

@@ -1,12 +1,9 @@
 package io.mobula.controlapi.definitions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cluster.SharedTestCluster;
 import io.mobula.cluster.TestCluster;
-import io.mobula.config.ApiConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs {@code on_cluster.py}, which sends seeded Python values through the client and a cluster with TLS. */
+/** Runs {@code on_cluster.py}, which sends seeded Python values through a cluster with TLS. */
 @ExtendWith(SharedTestCluster.class)
 class PythonValuesProcessIT {
     private static final Path SOURCES =
@@ -34,10 +31,6 @@ class PythonValuesProcessIT {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().put("PYTHONPATH", SOURCES.resolve("main/python").toString());
-        Path node = new ClusterFolder(cluster.dir()).nodeData("node-1");
-        String url = Files.readString(node.resolve(ApiConfig.URL_FILE)).strip();
-        assertTrue(url.startsWith("https://"), url);
-        builder.environment().put("MOBULA_ADDRESS", url);
         builder.environment().put("MOBULA_DIR", cluster.dir().toString());
         Process program = builder.start();
         try {

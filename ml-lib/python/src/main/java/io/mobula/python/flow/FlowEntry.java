@@ -9,6 +9,7 @@ import io.mobula.python.project.ProjectSource;
 import io.mobula.run.exec.ForeignCode;
 import io.mobula.tune.Domain;
 import io.mobula.tune.Tuner;
+import io.mobula.workflow.Workflow;
 import io.mobula.yaml.Mistake;
 import io.mobula.yaml.YamlNode;
 import io.mobula.yaml.YamlParser;
@@ -16,8 +17,11 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FlowEntry(ProjectSource source, String kind, String name, String text, String version, Map<?, ?> inputs)
         implements ForeignCode, Serializable {
+    private static final Pattern KEY = Pattern.compile("\"([a-z-]+)\"(: )?");
 
     /** Reads the kinds that are steps of workflow files. The library for those steps provides it. */
     public interface Reader {
@@ -43,15 +48,25 @@ public record FlowEntry(ProjectSource source, String kind, String name, String t
 
         /** Trains in this session, and returns the result that the step {@code train} has. */
         Map<String, @Nullable Object> train(FlowEntry entry, Mobula mobula);
+
+        /** The workflow of a function with these parameters. It also takes an input in JSON. */
+        Workflow<Object, Object> define(PythonFlow flow, List<PythonFlow.Input> parameters);
+
+        /** Registers such a workflow, with the entry's {@code triggers} and this input for each. Checks both first. */
+        void schedule(
+                FlowEntry entry, PythonFlow flow, List<PythonFlow.Input> parameters, String inputJson, Mobula mobula);
     }
 
     /** @param retry the default of the step */
     public record Plan(Callable<@Nullable Object> work, Retry retry) {}
 
-    /** @param space empty if the trials suggest their parameters */
+    /**
+     * @param trainable empty if programs ask for the trials
+     * @param space empty if the trials suggest their parameters
+     */
     public record Tuning(
             Tuner<Map<String, Object>, Map<String, Object>> tuner,
-            PythonTrainable trainable,
+            Optional<PythonTrainable> trainable,
             Map<String, Domain<?>> space) {}
 
     boolean isDeployment() {
@@ -78,13 +93,23 @@ public record FlowEntry(ProjectSource source, String kind, String name, String t
         return YamlParser.parse(name, text.getBytes(UTF_8));
     }
 
-    /** The user never sees the text, so the message quotes its lines. */
+    /** The user never sees the text, so the message quotes its lines, with a key as Python spells it. */
     public IllegalArgumentException refusal(List<Mistake> mistakes) {
-        List<String> lines = text.lines()
-                .map(line -> line.strip().replaceFirst("[ ,:{\\[]+$", ""))
-                .toList();
+        List<String> lines = text.lines().toList();
         return new IllegalArgumentException(mistakes.stream()
-                .map(one -> "At " + lines.get(one.place().line() - 1) + ": " + one.problem())
+                .map(one -> inPython(lines.get(one.place().line() - 1), one.problem()))
                 .collect(Collectors.joining("\n", kind + "(\"" + name + "\", …) has wrong keywords. ", "")));
+    }
+
+    /** The text is indented by one space for each level. Deeper keys are those of dicts, which keep their hyphens. */
+    private String inPython(String line, String problem) {
+        String quote = line.strip().replaceFirst("[ ,:{\\[]+$", "");
+        int keywordLevel = kind.equals("sweep") || kind.equals("train") ? 2 : 3;
+        Matcher key = KEY.matcher(quote);
+        if (line.indexOf('"') != keywordLevel || !key.lookingAt()) return "At " + quote + ": " + problem;
+        String keyword = key.group(1).replace('-', '_');
+        String value = quote.substring(key.end());
+        return "At " + keyword + (value.isEmpty() ? "" : "=" + value) + ": "
+                + problem.replace('"' + key.group(1) + '"', '"' + keyword + '"');
     }
 }

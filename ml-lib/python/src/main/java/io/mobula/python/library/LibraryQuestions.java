@@ -2,18 +2,13 @@ package io.mobula.python.library;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.python.PythonProject;
 import io.mobula.python.flow.FlowEntry;
-import io.mobula.python.project.ProjectSource;
 import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Fields;
-import io.mobula.python.values.Held;
 import io.mobula.python.values.Received;
 import io.mobula.run.log.RunData;
 import io.mobula.run.record.DryStart;
 import io.mobula.tune.state.TrialFiles;
-import io.mobula.workflow.Run;
-import io.mobula.workflow.Workflows;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +22,7 @@ public record LibraryQuestions(Mobula session) implements Asks {
     public @Nullable Object answer(String name, List<Received> arguments) throws Exception {
         return switch (name) {
             case "sweep" -> new ProgramSweep(session, entry(name, arguments)).run(new Fields(arguments.get(1)));
+            case "start_sweep" -> new ProgramSweep(session, entry("sweep", arguments)).startWithoutFunction();
             case "trial_files" -> {
                 var sweep = new RunData(RunStorage.of(session), arguments.get(0).as(String.class));
                 yield TrialFiles.copy(
@@ -42,7 +38,7 @@ public record LibraryQuestions(Mobula session) implements Asks {
                 yield entry.reader().train(entry, session);
             }
             case "deploy" -> entry(name, arguments).deploy(session);
-            case "workflow" -> start(arguments.getFirst().held(), new Fields(arguments.get(1)), arguments.get(2));
+            case "workflow", "retry", "register", "schedule" -> new WorkflowQuestions(session).answer(name, arguments);
             case "deployment" -> pass(arguments, new DeploymentQuestions(session));
             case "run" -> pass(arguments, new RunQuestions(arguments.get(1).held()));
             case "preview" ->
@@ -62,17 +58,5 @@ public record LibraryQuestions(Mobula session) implements Asks {
     private static FlowEntry entry(String kind, List<Received> arguments) {
         var given = new Fields(arguments.get(1));
         return new FlowEntry(arguments.getFirst().held(), kind, given.text("name"), given.text("text"), "", Map.of());
-    }
-
-    /** Returns the id of the run, and the run. */
-    @SuppressWarnings("unchecked") // the arguments by their names
-    private List<Object> start(ProjectSource code, Fields given, Received input) {
-        var workflow = new PythonProject(code).workflow(given.text("target"));
-        var arguments = (Map<String, Object>) input.as(Object.class);
-        Workflows workflows = Workflows.on(session);
-        Run<?> run = given.findText("key")
-                .map(key -> workflows.startOnce(key, workflow, arguments))
-                .orElseGet(() -> workflows.start(workflow, arguments));
-        return List.of(run.id(), new Held(run));
     }
 }

@@ -36,11 +36,8 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
                 .keepCheckpoints(Math.toIntExact(given.number("keptCheckpoints")))
                 .display(display);
         var sweep = (SweepClient<Map<String, Object>, Map<String, Object>>)
-                tuner.start(session, entry.name(), tuning.trainable());
-        String id = NamedRun.shared(session, SweepProgress.KIND, entry.name())
-                .find()
-                .orElseThrow()
-                .id();
+                tuner.start(session, entry.name(), tuning.trainable().orElseThrow());
+        String id = id();
         if (given.flag("isDetached") && display != Display.NONE && !sweep.isDone())
             System.out.println(entry.name() + ": goes on without this program. To stop it: mobula runs cancel " + id);
         var results = watch(sweep, display);
@@ -54,6 +51,24 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
         tuning.space().forEach((name, domain) -> space.put(name, PlainParameters.of(domain)));
         List<String> best = results.best(1).stream().map(Result::id).toList();
         return Map.of("id", id, "space", space, "trials", trials, "best", best);
+    }
+
+    /** Returns the id of the sweep, whose trials programs ask for. */
+    String startWithoutFunction() {
+        var _ = entry.reader()
+                .tuning(entry)
+                .tuner()
+                .detached()
+                .display(Display.NONE)
+                .start(session, entry.name());
+        return id();
+    }
+
+    private String id() {
+        return NamedRun.shared(session, SweepProgress.KIND, entry.name())
+                .find()
+                .orElseThrow()
+                .id();
     }
 
     private static <C, M> Results<C, M> watch(SweepClient<C, M> sweep, Display display) {

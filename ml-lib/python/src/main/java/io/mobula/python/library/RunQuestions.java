@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the methods of a workflow's run in Python. The first argument names the run. */
@@ -37,10 +38,14 @@ public record RunQuestions(Run<?> run) implements Asks {
                         arguments.get(2).as(Object.class),
                         arguments.get(3).as(String.class));
             case "cancel" -> run.cancel();
-            case "retry" -> run.retry();
-            case "retry_from" -> run.retryFrom(arguments.get(1).as(String.class));
+            case "retry" ->
+                retry(run, Optional.ofNullable((String) arguments.get(1).value()));
             default -> throw new IllegalArgumentException("A run cannot answer '" + name + "'");
         }
+    }
+
+    static void retry(Run<?> run, Optional<String> fromStep) {
+        fromStep.ifPresentOrElse(run::retryFrom, run::retry);
     }
 
     private static Map<String, ?> describe(StepStatus step) {

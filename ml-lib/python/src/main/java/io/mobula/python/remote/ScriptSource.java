@@ -40,8 +40,9 @@ public record ScriptSource(
         implements ProjectSource, ProgramSource, CapturedFiles, CacheIdentity {
 
     /** Packs the project anew, because the program may have written or edited files since it has connected. */
-    static ScriptSource of(Mobula session, Program program, Fields given, ObjectRef<Pickled> values)
+    static ScriptSource of(Mobula session, Program starter, Fields given, ObjectRef<Pickled> values)
             throws IOException, InterruptedException {
+        Program program = starter.with(given.mapOf("variables", String.class));
         Set<Path> leftOut = given.texts("leftOut").stream().map(Path::of).collect(Collectors.toSet());
         PackedProject project = program.pack(
                         new ProgramPack(places(program, given), leftOut, program.installed()),

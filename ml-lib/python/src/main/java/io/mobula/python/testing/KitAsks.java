@@ -1,10 +1,12 @@
 package io.mobula.python.testing;
 
-import io.mobula.python.Python;
 import io.mobula.python.PythonProject;
 import io.mobula.python.library.RunQuestions;
+import io.mobula.python.project.PackedProject;
+import io.mobula.python.project.ProgramEnvironment;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.protocol.Asks;
+import io.mobula.python.values.Fields;
 import io.mobula.python.values.Received;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Ending;
@@ -21,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Performs the methods of one {@code mobula.testing.TestKit} and of its runs. Thread safety: one thread at a time. */
@@ -55,8 +58,13 @@ final class KitAsks implements Asks {
     private void perform(String kind, List<Received> values) {
         switch (kind) {
             case "load" -> {
-                PythonProject project = Python.project(Path.of(text(values, 0)), text(values, 1));
-                code = new Code(project.source(), project.workflow(text(values, 2)));
+                var given = new Fields(values.getFirst());
+                var project = PackedProject.of(
+                        Path.of(given.text("folder")),
+                        given.findText("interpreter"),
+                        Set.of(),
+                        ProgramEnvironment.of(given.mapOf("files", byte[].class)));
+                code = new Code(project, new PythonProject(project).workflow(given.text("target")));
             }
             case "await_idle" -> engine.awaitIdle();
             case "advance" -> engine.advance(Duration.ofMillis(values.getFirst().as(Long.class)));

@@ -42,6 +42,7 @@ class RemoteProcessIT {
                 "settings",
                 "util",
                 "libraries",
+                "workflows",
                 "scripts",
                 "files",
                 "data",

@@ -54,8 +54,7 @@ public final class WorkflowCommand implements CommandProvider {
 
     static LoadedFile read(Path path, FileJars jars, Optional<String> environment) {
         Optional<FileExtension> language = StepKinds.withFunction(String.valueOf(path.getFileName()));
-        if (language.isPresent() && !Files.exists(path))
-            return UploadedSchedule.addTo(language.get().load(path, environment));
+        if (language.isPresent() && !Files.exists(path)) return language.get().load(path, environment);
         return WorkflowFile.read(path, new ProgramLoader(jars), environment);
     }
 }

@@ -4,7 +4,6 @@ import io.mobula.api.spi.ThisProgram;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.catalog.CatalogFile;
 import io.mobula.workflow.file.loaded.LoadedFile;
-import io.mobula.workflow.file.spi.FileExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,9 @@ public final class WorkflowFile {
                         .map(workflow::catalog)
                         .orElse(workflow),
                 model.input(),
-                json -> givenInput(json, model),
+                json -> {
+                    var _ = model.input().apply(json);
+                },
                 model.zone(),
                 model.attachments(),
                 reader.problems().warnings(),
@@ -85,12 +86,5 @@ public final class WorkflowFile {
                 new LoadedFile.Environments(
                         environment,
                         catalog.map(CatalogFile.Contents::environments).orElse(List.of())));
-    }
-
-    private static @Nullable Object givenInput(@Nullable Object json, FileModel model) {
-        Object input = json;
-        for (FileExtension extension : StepKinds.EXTENSIONS) input = extension.withUploadedObjects(input);
-        var _ = model.input().apply(input);
-        return input;
     }
 }

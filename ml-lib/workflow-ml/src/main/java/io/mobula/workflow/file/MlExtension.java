@@ -4,7 +4,6 @@ import io.mobula.python.PythonProject;
 import io.mobula.python.flow.PythonFlow;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
-import io.mobula.workflow.file.body.UploadedPickles;
 import io.mobula.workflow.file.expression.Checked;
 import io.mobula.workflow.file.expression.Expression;
 import io.mobula.workflow.file.expression.Shape;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Adds Python, sweeps, training and tables to workflow files. It lies in the package of {@link PythonDefinition}, which it needs. */
 abstract class MlExtension implements FileExtension {
@@ -70,11 +68,6 @@ abstract class MlExtension implements FileExtension {
         if (environment.isPresent())
             throw new IllegalArgumentException("A Python function has no catalog. Leave out --env");
         return PythonDefinition.read(function);
-    }
-
-    @Override
-    public @Nullable Object withUploadedObjects(@Nullable Object input) {
-        return UploadedPickles.addTo(input, Path.of(""));
     }
 
     /** The function checks its input when the step begins. */

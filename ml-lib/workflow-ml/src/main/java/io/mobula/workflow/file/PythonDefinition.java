@@ -13,7 +13,6 @@ import io.mobula.workflow.file.body.InputCheck;
 import io.mobula.workflow.file.body.InputField;
 import io.mobula.workflow.file.body.PythonArguments;
 import io.mobula.workflow.file.body.PythonInputCheck;
-import io.mobula.workflow.file.body.UploadedPickles;
 import io.mobula.workflow.file.body.ValueType;
 import io.mobula.workflow.file.expression.FileZone;
 import io.mobula.workflow.file.loaded.LoadedFile;
@@ -27,7 +26,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Python function that the command {@code mobula workflow} takes in place of a file, as {@code FOLDER/flows.py:name}.
+ * A Python function that takes an input in JSON: a registered one, or one that the command {@code mobula workflow} takes
+ * in place of a file, as {@code FOLDER/flows.py:name}.
  * Runs and registrations store this record, so its name and components stay.
  *
  * @param input the function's parameters; none if it is a step of a file
@@ -44,24 +44,12 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
         PythonFlow.Description description = describe(flow);
         if (description.mistake().isPresent())
             throw refusal(description.mistake().get());
-        var input = new InputCheck(description.inputs().stream()
-                .map(one -> new InputField(
-                        one.name(),
-                        ValueType.valueOf(one.type()),
-                        ValueType.ANY,
-                        List.of(),
-                        one.required(),
-                        one.fallback().orElse(null)))
-                .toList());
+        PythonDefinition definition = of(flow, description.inputs());
         return new LoadedFile(
                 path,
-                new PythonDefinition(flow, input).workflow(),
-                input,
-                json -> {
-                    Object given = UploadedPickles.addTo(json, path.resolveSibling(""));
-                    new PythonInputCheck(input).checkValue(given);
-                    return given;
-                },
+                definition.workflow(),
+                definition.input,
+                definition::checkInput,
                 FileZone.NONE,
                 List.of(),
                 List.of(),
@@ -71,6 +59,19 @@ record PythonDefinition(PythonFlow flow, InputCheck input)
                 List.of(),
                 project.neededFolder(),
                 LoadedFile.Environments.NONE);
+    }
+
+    static PythonDefinition of(PythonFlow flow, List<PythonFlow.Input> parameters) {
+        List<InputField> fields = parameters.stream()
+                .map(one -> new InputField(
+                        one.name(),
+                        ValueType.valueOf(one.type()),
+                        ValueType.ANY,
+                        List.of(),
+                        one.required(),
+                        one.fallback().orElse(null)))
+                .toList();
+        return new PythonDefinition(flow, new InputCheck(fields));
     }
 
     @SuppressWarnings("unchecked") // the result may be null, as for a file

@@ -86,9 +86,9 @@ class FlowEntriesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            w.sweep("a", fit, space={"x": 1}, maximize="y", trails=3) | At "trails": 3
+            w.sweep("a", fit, space={"x": 1}, maximize="y", trails=3) | At trails=3
             w.train("a", loop)                                        | is missing
-            w.deploy("a", Model, replicas="many")                     | At "replicas": "many"
+            w.deploy("a", Model, replicas="many")                     | At replicas="many"
             """)
     void aWrongKeywordIsQuoted(String step, String part) {
         Run<Object> run = Workflows.on(mobula).start(project.workflow("flows:wrong"), Map.of("step", step));

@@ -135,7 +135,8 @@ record FileRun(
                                     : ". Start a run with one like '" + check.example() + "'"),
                     malformed);
         }
-        return file.givenInput().apply(input);
+        file.checkInput().accept(input);
+        return input;
     }
 
     private Optional<ZonedDateTime> time() {

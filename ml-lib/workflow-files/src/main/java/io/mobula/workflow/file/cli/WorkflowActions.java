@@ -150,8 +150,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
                     boolean detach,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.") boolean showsSecrets,
-            @Option(names = "--dry-run", hidden = true) boolean isDryRun,
-            @Option(names = "--leave-host", hidden = true) boolean leavesHost) {
+            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
         var request = new RunRequest(
                 input.map(WorkflowActions::inputText),
                 key,
@@ -166,9 +165,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         return withFiles(List.of(path), environment, files -> {
             var run = new FileRun(place, files.getFirst(), environment, request, printer, detach);
             if (isDryRun) return place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
-            int exitCode = run.execute();
-            if (leavesHost) UploadHost.leaveBehind(place.terminal().mobula());
-            return exitCode;
+            return run.execute();
         });
     }
 

@@ -64,9 +64,9 @@ final class WorkflowChange {
         queues = steps.isEmpty() ? List.of() : describeQueues();
     }
 
-    /** A function is no file that lists its triggers. So it keeps its schedule, unless it comes with a new one. */
+    /** A function is no file that lists its triggers. So it keeps its schedule. */
     private static SortedMap<String, Attachment> replaceable(LoadedFile file, ProjectState state) {
-        if (Files.exists(file.path()) || !file.attachments().isEmpty()) return state.attachments();
+        if (Files.exists(file.path())) return state.attachments();
         var others = new TreeMap<>(state.attachments());
         others.values()
                 .removeIf(one -> one instanceof AttachedTrigger && one.name().equals(file.name() + ".schedule"));

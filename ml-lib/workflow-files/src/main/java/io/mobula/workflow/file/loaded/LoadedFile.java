@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A file without mistakes, and its workflow.
  *
- * @param givenInput makes the input of a run from the JSON value that the command was given. It throws {@link
- *     IllegalArgumentException} if the value does not fit
+ * @param checkInput throws {@link IllegalArgumentException} unless a run can take this JSON value
  * @param parts its scripts and inner workflows
  * @param neededFolder has files that its steps read, and that are too large to be stored with it
  */
@@ -25,7 +24,7 @@ public record LoadedFile(
         Path path,
         Workflow<Object, Object> workflow,
         InputCheck input,
-        UnaryOperator<@Nullable Object> givenInput,
+        Consumer<@Nullable Object> checkInput,
         FileZone zone,
         List<Attachment> attachments,
         List<String> warnings,

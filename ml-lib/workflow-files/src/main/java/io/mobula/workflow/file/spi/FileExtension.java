@@ -9,7 +9,6 @@ import io.mobula.yaml.YamlNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A module that adds kinds of step to workflow files, with a key at the top of a file and with workflows that are
@@ -41,9 +40,4 @@ public interface FileExtension {
 
     /** Reads a step {@code workflow} that names a function. */
     Call call(StepSource step);
-
-    /** Adds the objects of the extension's language that an upload has beside this JSON input. */
-    default @Nullable Object withUploadedObjects(@Nullable Object input) {
-        return input;
-    }
 }
