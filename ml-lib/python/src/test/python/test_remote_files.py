@@ -279,6 +279,29 @@ def test_a_search_in_a_folder_that_has_stayed_behind_names_the_line_of_consent(r
 
 
 @on_cluster
+def test_a_library_or_a_child_process_that_uses_a_path_which_has_stayed_behind_fails_its_task(run):
+    script = """
+        import mobula, subprocess
+
+        @mobula.remote
+        class Shell:
+            async def run(self, command):
+                return subprocess.getoutput(command)
+
+        shell = Shell.remote()
+        mobula.get(shell.run.remote("true"))
+        for call in mobula.remote(lambda command: subprocess.getoutput(command)), shell.run:
+            for command in "ls data", "ls -d data":
+                try:
+                    print(mobula.get(call.remote(command)))
+                except mobula.MobulaError as error:
+                    print("has used data/" in str(error) and "send = ignored-files, variables" in str(error))
+    """
+    ended = run({"scripts/main.py": script}, "copy")
+    assert ended.stdout == "True\ndata\n" * 2, ended.stderr
+
+
+@on_cluster
 def test_output_and_errors_of_a_copy_have_the_programs_paths(run):
     script = """import joblib, mobula, os
 def show(name):
@@ -415,7 +438,7 @@ def test_only_code_leaves_the_home_folder_even_with_consent(run):
     private = dict.fromkeys(["scripts/diary", "scripts/.ssh/key", "scripts/letters/a.py"], "private")
     consent = {"scripts/.mobulaproject": CONSENT[".mobulaproject"]}
     ended = run({"scripts/main.py": script} | private | consent, "copy", HOME="{project}/scripts")
-    assert ended.stdout == "['main.py']\n", ended.stderr
+    assert ended.stdout == "['diary', 'letters', 'main.py']\n", ended.stderr  # the first two are empty placeholders
     assert "give the program a folder of its own" in ended.stderr.rpartition("IgnoredFileError")[2]
 
 

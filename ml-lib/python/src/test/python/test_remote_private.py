@@ -16,6 +16,7 @@ import pytest
 from remote_tools import CLUSTER
 
 import mobula
+from mobula._values.moved_paths import is_placeholder
 
 pytestmark = pytest.mark.skipif(not CLUSTER, reason="only a cluster has other machines")
 
@@ -157,10 +158,14 @@ def marks_in(data):
 
 
 def files_since(start, *folders):
-    for file in (Path(top, name) for folder in folders for top, _, names in os.walk(folder) for name in names):
-        with contextlib.suppress(OSError):  # the cluster goes on
-            if file.lstat().st_ctime >= start and file.is_file() and not file.is_symlink():
-                yield str(file), file.read_bytes()
+    """Does not open placeholders, because that would fail the work that runs."""
+    for top, inner, names in (step for folder in folders for step in os.walk(folder)):
+        inner[:] = (name for name in inner if not is_placeholder(f"{top}/{name}"))
+        for file in (Path(top, name) for name in names):
+            with contextlib.suppress(OSError):  # the cluster goes on
+                facts = file.lstat()
+                if facts.st_ctime >= start and facts.st_size and file.is_file() and not file.is_symlink():
+                    yield str(file), file.read_bytes()
 
 
 def answers(api, deployment):

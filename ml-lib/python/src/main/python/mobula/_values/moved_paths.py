@@ -11,6 +11,7 @@ import struct
 from collections.abc import Callable
 
 _TEXTS = ("SHORT_BINUNICODE", "BINUNICODE", "BINUNICODE8")
+_PLACEHOLDER_SECONDS = 34_401_906
 _folders: tuple[str, str] | None = None
 """The program's folder and this worker's copy."""
 
@@ -20,6 +21,14 @@ def use_copy(original: str, copy: str) -> None:
     _folders = (original, copy) if original != "/" else None
 
 
+def is_placeholder(path: str) -> bool:
+    """Whether the path only stands for one that was not sent. `ProgramFiles.isPlaceholder` is the same in Java."""
+    try:
+        return os.stat(path).st_mtime == _PLACEHOLDER_SECONDS
+    except OSError:
+        return False
+
+
 def here(text: str) -> str:
     """Only a text that begins with the folder is certainly a path."""
     if _folders is None or not f"{text}/".startswith(f"{_folders[0]}/"):
@@ -27,7 +36,8 @@ def here(text: str) -> str:
     original, copy = _folders
     rest = text[len(original) :]
     top = "/".join(rest.split("/", 2)[:2])
-    is_on_shared_disk = not os.path.lexists(copy + top) and os.path.lexists(original + top)  # and was left out
+    is_left_out = not os.path.lexists(copy + top) or is_placeholder(copy + top)
+    is_on_shared_disk = is_left_out and os.path.lexists(original + top)
     return text if is_on_shared_disk else copy + rest
 
 

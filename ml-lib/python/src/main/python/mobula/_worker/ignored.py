@@ -12,6 +12,7 @@ from fnmatch import fnmatchcase
 from types import FrameType
 from typing import Any
 
+from mobula._values.moved_paths import is_placeholder
 from mobula._worker import presence
 
 _FILES = (".mobula-left-out", ".mobula-ignored")
@@ -96,7 +97,7 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
             is_beside = parts == [*names[:-1], "*"]
             is_reached = _reaches(parts, names, path.endswith("/") and _may_have_suffix(folder + path, wanted))
         is_missing = is_reached and not os.path.lexists(folder + path)  # the run may have made it anew
-        is_missing |= is_inside and _lacks_in_claimed(folder + path, wanted)
+        is_missing |= is_inside and (is_placeholder(folder + path) or _lacks_in_claimed(folder + path, wanted))
         searches = is_inside and event != "open" and (event not in _LISTINGS or _is_called_by_project(sys._getframe(1)))
         if is_missing and is_beside and not _remedy and _holds_code(folder, names[:-1]):
             _note_gap(path)

@@ -11,6 +11,17 @@ public interface ProgramFiles {
     /** The name of {@link FileOffer#installation}. Each of {@link FileOffer#otherFolders} has its path as its name. */
     String INSTALLATION = "the interpreter and its packages";
 
+    /** The time of last change that marks a placeholder. {@code mobula._values.moved_paths} knows it too. */
+    long PLACEHOLDER_SECONDS = 34_401_906;
+
+    /**
+     * Whether this is the empty file or folder that a copy has for a {@linkplain #withheld withheld} path. Mobula's own code
+     * must treat it as absent, because reading or listing it fails the work that runs.
+     */
+    static boolean isPlaceholder(Path path) {
+        return path.toFile().lastModified() == PLACEHOLDER_SECONDS * 1000;
+    }
+
     /**
      * A node's copy of the program's folder.
      *

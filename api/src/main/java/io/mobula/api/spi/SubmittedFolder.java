@@ -258,12 +258,20 @@ public record SubmittedFolder(Path path) {
     /** All that is here has left the user's machine already, so the other nodes may have it too. */
     void fill(Path source) throws IOException {
         Path top = path.resolve(FILES);
-        for (Path entry : entries(source))
-            Files.copy(entry, top.resolve(source.relativize(entry)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+        copyTree(source, top);
         Files.writeString(top.resolve(ProgramRoot.FILE), CONSENT);
         var index = new Properties();
         for (Path file : files(top)) index.setProperty(top.relativize(file).toString(), stamp(file));
         save(index);
+    }
+
+    private static void copyTree(Path source, Path target) throws IOException {
+        if (ProgramFiles.isPlaceholder(source)) return;
+        Files.copy(source, target, COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+        if (!Files.isDirectory(source, NOFOLLOW_LINKS)) return;
+        try (Stream<Path> entries = Files.list(source)) {
+            for (Path entry : entries.toList()) copyTree(entry, target.resolve(source.relativize(entry)));
+        }
     }
 
     /** The index has the first stamp of each file, and then those of the versions that were delivered. */

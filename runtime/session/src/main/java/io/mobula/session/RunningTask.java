@@ -105,6 +105,9 @@ public final class RunningTask implements TaskContext {
     /** The result for which the thread of an actor's call waits. */
     private volatile @Nullable Cell awaited;
 
+    /** The uses of withheld paths before the body began. */
+    private volatile long withheldUses;
+
     /** In a batch of a map, the failed attempts of the present item. */
     private volatile int retriesOfItem;
 
@@ -320,7 +323,8 @@ public final class RunningTask implements TaskContext {
         if (actor != null) runtime.files().bodyBegins();
         try {
             JobTracer tracer = runtime.tracerIfOn();
-            R result = tracer == null ? speaking(body) : tracer.run(task, node, () -> speaking(body));
+            ScopedValue.CallableOp<R, Throwable> checked = actor == null ? body : () -> withAllFiles(body);
+            R result = tracer == null ? speaking(checked) : tracer.run(task, node, () -> speaking(checked));
             if (actor != null && result instanceof CompletionStage<?> returned) stage = Optional.of(returned);
             return result;
         } finally {
@@ -329,6 +333,25 @@ public final class RunningTask implements TaskContext {
             else if (actor != null) ended = true;
             thread.setContextClassLoader(before);
         }
+    }
+
+    /** Runs the user's code, and fails if a path that has stayed with the program was used meanwhile. */
+    public <R extends @Nullable Object> R withAllFiles(ScopedValue.CallableOp<R, Throwable> code) throws Throwable {
+        withheldUses = runtime.files().countWithheldUses();
+        R result;
+        try {
+            result = code.call();
+        } catch (Throwable thrown) {
+            refuseWithheldUse(thrown);
+            throw thrown;
+        }
+        refuseWithheldUse(null);
+        return result;
+    }
+
+    /** Repeats the check of {@link #withAllFiles}, for a call whose stage has completed. */
+    public void refuseWithheldUse(@Nullable Throwable thrown) {
+        runtime.files().refuseWithheldUse(withheldUses, thrown);
     }
 
     private <R> R speaking(ScopedValue.CallableOp<R, Throwable> body) throws Throwable {

@@ -4,7 +4,9 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.spi.CollectedFiles;
+import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.JavaSettings;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
@@ -31,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** An executor's side of the files of one program. Thread safety: any thread. */
 public final class FileClient implements JobFiles, ProgramFiles, BlobSource, AutoCloseable {
@@ -150,7 +153,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         } catch (IOException failure) {
             throw Keeper.findAll(link).isEmpty() ? failure : new NotCopiedException(failure);
         }
-        own.resume();
+        own.resume(withheld);
     }
 
     private void fillFromKeepers(FolderCopy own) throws IOException {
@@ -265,6 +268,24 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     @Override
     public void bodyEnded() {
         if (copy.isPresent()) copy.get().runningBodies.decrementAndGet();
+    }
+
+    @Override
+    public long countWithheldUses() {
+        return copy.isPresent() ? copy.get().placeholderUses().count() : 0;
+    }
+
+    @Override
+    public void refuseWithheldUse(long usesBefore, @Nullable Throwable thrown) {
+        if (countWithheldUses() == usesBefore) return;
+        FolderCopy own = copy.orElseThrow();
+        own.distrustChanges();
+        String path = PrintableText.of(own.placeholderUses().lastPath());
+        throw new JobException(
+                ErrorCode.FILES_NOT_SENT,
+                "Work on " + welcome.getNode() + " has used " + path + ", which was not sent. " + remedy() + ". In "
+                        + IgnoreRules.OWN_FILE + ", the line /" + path + " lets the work run without it",
+                thrown);
     }
 
     @Override

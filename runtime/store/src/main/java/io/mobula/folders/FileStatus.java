@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
@@ -57,6 +58,10 @@ record FileStatus(int mode, long sizeBytes, long inode, long modifiedNanos, long
             case SYMBOLIC_LINK -> FileKind.LINK;
             default -> FileKind.ABSENT;
         };
+    }
+
+    boolean isPlaceholder() {
+        return modifiedNanos == TimeUnit.SECONDS.toNanos(ProgramFiles.PLACEHOLDER_SECONDS);
     }
 
     /** Whether the next change will get another time. */

@@ -3,6 +3,7 @@ package io.mobula.folders;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
@@ -15,12 +16,14 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -45,6 +48,7 @@ final class FolderCopy implements LocalFolder {
     private final String node;
     private final FolderPull.Target target;
     private final FolderWatch watch = FolderWatch.open();
+    private final Placeholders placeholders;
     private final RunningProgram program;
     private final EndedProgram successor;
     private final FolderThread worker = new FolderThread();
@@ -72,6 +76,15 @@ final class FolderCopy implements LocalFolder {
     /** Whether the copy lacks a change of that version, because work uses the file. */
     private volatile boolean isBlocked;
 
+    /** The withheld paths, if they are not known from the program's listings. */
+    private volatile List<String> keptWithheld = List.of();
+
+    /** Whether work that has used a placeholder has just failed. */
+    private final AtomicBoolean hasRefused = new AtomicBoolean();
+
+    /** The uses of placeholders before the last return of changes. Confined to the worker. */
+    private long usesBeforeReturn;
+
     private volatile boolean hasOpenFiles;
     private volatile boolean isFilled;
 
@@ -93,6 +106,7 @@ final class FolderCopy implements LocalFolder {
             slot.close();
             throw failure;
         }
+        placeholders = new Placeholders(index.root(), watch);
         successor = new EndedProgram(job.saved, index, job.node);
         program = new RunningProgram(link, index, successor, logs::isKeptOpen);
         authority = program;
@@ -108,14 +122,15 @@ final class FolderCopy implements LocalFolder {
     }
 
     private void survey(Set<String> paths) throws IOException {
-        new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch)
-                .differences(paths, index)
-                .forEach(index::put);
+        var scan = new FolderScan(index, new Selection.Everything(), FolderScan.Links.SKIP_OUTWARD, watch);
+        scan.differences(paths, index).forEach(index::put);
+        for (Path leftOver : scan.placeholders()) FileTrees.delete(leftOver);
     }
 
     /** Makes the surveyed copy equal to the program's folder. */
     void fill() throws IOException {
         reached(changes.pull(_ -> true));
+        placeholders.match(withheld());
         Files.deleteIfExists(target.earlier());
         try {
             Files.createSymbolicLink(target.earlier(), slot.index());
@@ -131,7 +146,9 @@ final class FolderCopy implements LocalFolder {
     }
 
     /** Continues a copy after the end of its program. It may have changes that its last executor could not save. */
-    void resume() {
+    void resume(Collection<String> withheld) throws IOException {
+        keptWithheld = List.copyOf(withheld);
+        placeholders.match(keptWithheld);
         watch.suspect("");
         isFilled = true;
         await(Long.MAX_VALUE);
@@ -145,7 +162,16 @@ final class FolderCopy implements LocalFolder {
     }
 
     List<String> withheld() {
-        return program.withheld();
+        return keptWithheld.isEmpty() ? program.withheld() : keptWithheld;
+    }
+
+    Placeholders.Uses placeholderUses() {
+        return placeholders.uses();
+    }
+
+    /** Call it before work fails for a use of a placeholder. */
+    void distrustChanges() {
+        hasRefused.set(true);
     }
 
     @Override
@@ -156,13 +182,16 @@ final class FolderCopy implements LocalFolder {
             returnChanges(this::isDue);
             var check = new Check();
             reached(changes.pull(check));
+            placeholders.match(withheld());
             isBlocked = check.hasBlocked;
         });
     }
 
     @Override
     public boolean lacks(long wanted) {
-        return (wanted > version || isBlocked || (program.hasOtherWriters() && !link.hasEnded())) && !worker.isClosed();
+        boolean isIncomplete = isBlocked || placeholders.isOutdated();
+        return (wanted > version || isIncomplete || (program.hasOtherWriters() && !link.hasEnded()))
+                && !worker.isClosed();
     }
 
     /** Protects the work in this copy during one pull. */
@@ -174,6 +203,7 @@ final class FolderCopy implements LocalFolder {
         @Override
         public boolean admits(FileEntry entry) throws IOException {
             String path = entry.getPath();
+            placeholders.makeRoomFor(entry);
             IndexedFile known = index.get(path);
             if (!isUnchanged(path)) return false;
             boolean isLog = logs.isKeptOpen(path) && open.isAppended(path);
@@ -210,13 +240,15 @@ final class FolderCopy implements LocalFolder {
     }
 
     private boolean isDatabase(String main) {
-        return SqliteFiles.isDatabase(index.root().resolve(main));
+        Path place = index.root().resolve(main);
+        return !ProgramFiles.isPlaceholder(place) && SqliteFiles.isDatabase(place);
     }
 
     private boolean isUnchanged(String path) throws IOException {
         IndexedFile known = index.get(path);
         Path place = index.root().resolve(path);
-        Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS).filter(_ -> !SqliteFiles.isTemporary(place));
+        Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS)
+                .filter(one -> !one.isPlaceholder() && !SqliteFiles.isTemporary(place));
         FileKind kind = status.map(FileStatus::kind).orElse(FileKind.ABSENT);
         return kind == known.getEntry().getKind()
                 && (kind != FileKind.FILE || status.get().looksLike(known.getEntry()));
@@ -250,6 +282,9 @@ final class FolderCopy implements LocalFolder {
         if (!Files.exists(slot.index()))
             throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
         long news = watch.news();
+        long uses = placeholders.uses().count();
+        boolean mayBeWrong = hasRefused.getAndSet(false) || uses > usesBeforeReturn;
+        usesBeforeReturn = uses;
         logs.inspect(watch.takeOpened());
         Set<String> suspects = watch.take(takes);
         if (touched.size() < FolderScan.MAX_FILES) touched.addAll(suspects);
@@ -258,7 +293,7 @@ final class FolderCopy implements LocalFolder {
             for (int round = 1; !suspects.isEmpty(); round++) {
                 if (round > FolderPull.MAX_ROUNDS)
                     throw new IOException(suspects.iterator().next() + " changed whenever it was read");
-                suspects = commit(changesAt(suspects));
+                suspects = commit(changesAt(suspects), mayBeWrong);
                 var _ = watch.news();
                 suspects.removeIf(watch::isOpen); // its new writer returns it
             }
@@ -293,8 +328,13 @@ final class FolderCopy implements LocalFolder {
         return changed;
     }
 
-    /** Returns the paths whose bytes could not be read. */
-    private Set<String> commit(Map<String, IndexedFile> changed) throws IOException {
+    /**
+     * Returns the paths whose bytes could not be read.
+     *
+     * @param mayBeWrong whether work may have computed with a placeholder. The program then keeps its own files, because
+     *     the changes do not claim to have seen them
+     */
+    private Set<String> commit(Map<String, IndexedFile> changed, boolean mayBeWrong) throws IOException {
         var unread = new HashSet<String>();
         List<FileEntry> ordered = Entries.inOrder(
                 changed.values().stream().map(IndexedFile::getEntry).toList());
@@ -303,10 +343,18 @@ final class FolderCopy implements LocalFolder {
             var undo = new HashMap<String, IndexedFile>();
             for (FileEntry after : batch) {
                 String path = after.getPath();
+                FileEntry before = index.entry(path);
+                boolean isAppended = logs.hasAppended(before, after);
+                boolean isHeldBack = mayBeWrong
+                        && !isAppended
+                        && before.getKind() == FileKind.FILE
+                        && after.getKind() == FileKind.FILE
+                        && !Entries.haveSameContent(before, after);
+                if (isHeldBack) conflict.compareAndSet(null, notReplaced(path));
                 commit.add(Change.newBuilder()
-                        .setBefore(index.entry(path))
+                        .setBefore(isHeldBack ? Entries.absent(path) : before)
                         .setAfter(after)
-                        .setIsAppended(logs.hasAppended(index.entry(path), after))
+                        .setIsAppended(isAppended)
                         .build());
                 undo.put(path, index.get(path));
                 index.put(changed.get(path)); // the program fetches the bytes through the index
@@ -323,6 +371,11 @@ final class FolderCopy implements LocalFolder {
             }
         }
         return unread;
+    }
+
+    private String notReplaced(String path) {
+        return PrintableText.of("The program keeps its version of " + path + ", because work on " + node
+                + " has also used " + placeholders.uses().lastPath() + ", which was not sent");
     }
 
     /** Work that outlives its program goes on without it. */
@@ -355,7 +408,9 @@ final class FolderCopy implements LocalFolder {
     private void release() throws IOException {
         try (slot;
                 watch) {
-            if (isFilled) withAuthority(() -> returnChanges(_ -> true));
+            try (placeholders) {
+                if (isFilled) withAuthority(() -> returnChanges(_ -> true));
+            }
             boolean isFree = isFilled && !slot.isReserved();
             if (isFree) survey(touched);
             index.save(slot.index());

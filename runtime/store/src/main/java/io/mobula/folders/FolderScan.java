@@ -53,6 +53,7 @@ final class FolderScan {
     private final Map<String, FileStatus> files = new HashMap<>();
     private final Set<String> replaced = new HashSet<>();
     private final Set<Path> openFolders = new HashSet<>();
+    private final Set<Path> placeholders = new HashSet<>();
     private FolderIndex hashes;
 
     FolderScan(FolderIndex index, Selection top, Links links, FolderWatch watch) {
@@ -90,6 +91,11 @@ final class FolderScan {
         return found.values().stream().filter(file -> !index.has(file)).toList();
     }
 
+    /** The {@link Placeholders} that it has passed over. */
+    Set<Path> placeholders() {
+        return placeholders;
+    }
+
     /** New rules may affect the whole folder. */
     private String withKnownParent(String path) {
         String parent = Entries.parent(path);
@@ -122,7 +128,11 @@ final class FolderScan {
         Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
         boolean leadsOut = status.isPresent() && status.get().kind() == FileKind.LINK && !staysLink(path);
         if (leadsOut) status = links == Links.SKIP_OUTWARD ? Optional.empty() : FileStatus.of(place);
-        if (SqliteFiles.isTemporary(place)) status = Optional.empty();
+        boolean isPlaceholder = links == Links.SKIP_OUTWARD
+                && index.kind(path) == FileKind.ABSENT
+                && status.filter(FileStatus::isPlaceholder).isPresent();
+        if (isPlaceholder) placeholders.add(place);
+        if (isPlaceholder || SqliteFiles.isTemporary(place)) status = Optional.empty();
         FileKind kind = kindThatTravels(
                 path, place, status.isEmpty() ? FileKind.ABSENT : status.get().kind());
         if (kind == FileKind.FILE) addFile(path, status.orElseThrow());

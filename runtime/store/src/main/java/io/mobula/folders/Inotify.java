@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  */
 @SuppressWarnings("restricted") // allowed by --enable-native-access
 final class Inotify implements AutoCloseable {
+    static final int READ = 0x1;
     static final int MODIFIED = 0x2;
     static final int ATTRIBUTES = 0x4;
     static final int OPENED = 0x20;
@@ -37,6 +38,7 @@ final class Inotify implements AutoCloseable {
     static final int MOVED_AWAY = 0x40;
     static final int MOVED = 0xC0;
     static final int DELETED = 0x200;
+    static final int MOVED_ITSELF = 0x800;
 
     private static final int NON_BLOCKING_AND_NOT_INHERITED = 0x800 | 0x8_0000;
     private static final short READABLE = 1;
@@ -50,7 +52,7 @@ final class Inotify implements AutoCloseable {
             function("inotify_add_watch", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_INT));
     private static final MethodHandle REMOVE_WATCH =
             function("inotify_rm_watch", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
-    private static final MethodHandle READ =
+    private static final MethodHandle READ_EVENTS =
             function("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG));
 
     private static final MethodHandle POLL = function(
@@ -121,7 +123,8 @@ final class Inotify implements AutoCloseable {
         }
     }
 
-    private OptionalInt watch(Path path, int kinds) {
+    /** Like {@link #watch(Path)}, for these kinds of events. */
+    OptionalInt watch(Path path, int kinds) {
         buffer.setString(0, path.toString());
         try {
             int watch = (int) ADD_WATCH.invokeExact(descriptor, buffer.address(), kinds);
@@ -157,7 +160,7 @@ final class Inotify implements AutoCloseable {
 
     private long read() {
         try {
-            return (long) READ.invokeExact(descriptor, buffer.address(), (long) BUFFER_BYTES);
+            return (long) READ_EVENTS.invokeExact(descriptor, buffer.address(), (long) BUFFER_BYTES);
         } catch (Throwable impossible) {
             throw new IllegalStateException(impossible);
         }

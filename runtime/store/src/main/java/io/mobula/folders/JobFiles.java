@@ -5,6 +5,7 @@ import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.core.message.Message;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The things that a process does so that files follow calls. They are cheap while no file changes.
@@ -53,6 +54,18 @@ public interface JobFiles {
     default void bodyBegins() {}
 
     default void bodyEnded() {}
+
+    /** How often a process has used a placeholder for a path that has stayed behind (FILE-13). */
+    default long countWithheldUses() {
+        return 0;
+    }
+
+    /**
+     * Fails a body if that count has grown since its beginning.
+     *
+     * @param thrown the body's own exception, which may only be a consequence
+     */
+    default void refuseWithheldUse(long usesBefore, @Nullable Throwable thrown) {}
 
     /** In a program, says how to send its environment variables. Empty if all present nodes may have them. */
     default Optional<String> remedyForVariables() {

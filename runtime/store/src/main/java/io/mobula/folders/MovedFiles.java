@@ -3,6 +3,7 @@ package io.mobula.folders;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
@@ -61,6 +62,11 @@ record MovedFiles(FolderIndex index, FolderScan rules, Map<String, IndexedFile> 
     private TreeMap<String, String> search(Map<Long, IndexedFile> missing) throws IOException {
         var targets = new TreeMap<String, String>();
         Files.walkFileTree(index.root(), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                return ProgramFiles.isPlaceholder(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 String path = index.root().relativize(file).toString();

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.folders.proto.FileKind;
 import java.io.IOException;
@@ -98,7 +99,7 @@ final class WatchedProject implements AutoCloseable {
             if (watch.isEmpty()) hasAllFolders &= !Files.isReadable(folder.path);
             else if (isNew(watch.getAsInt(), folder)) {
                 folders.put(watch.getAsInt(), folder);
-                addInner(folder);
+                if (!ProgramFiles.isPlaceholder(folder.path)) addInner(folder);
             }
         }
     }

@@ -1,5 +1,5 @@
 /**
- * Lets the files of a program follow its calls (ADR 144, and FILE-1 to FILE-12 in {@code docs/protocols.md}).
+ * Lets the files of a program follow its calls (ADR 144, and FILE-1 to FILE-13 in {@code docs/protocols.md}).
  *
  * <p>{@link io.mobula.folders.FileServer} runs in the program, whose folder is the only authority. {@link
  * io.mobula.folders.FileClient} runs in each executor, and keeps a {@code FolderCopy} unless it sees that folder itself. Both

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
 import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;
 import io.mobula.core.id.ProcessId;
@@ -14,6 +15,7 @@ import io.mobula.system.FileTrees;
 import io.mobula.wire.FileVersions;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -209,12 +211,17 @@ final class SmallCluster implements AutoCloseable, FileServer.Executors {
         };
     }
 
-    /** Describes each path below the folder. */
+    /** Describes each path below the folder, except the placeholders of a copy. */
     static Map<String, String> contents(Path folder) throws IOException {
         var found = new TreeMap<String, String>();
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.skip(1).toList())
-                found.put(folder.relativize(path).toString(), describe(path));
+        try (Stream<Path> paths = Files.list(folder)) {
+            for (Path path : paths.toList()) {
+                if (!Files.isSymbolicLink(path) && ProgramFiles.isPlaceholder(path)) continue;
+                String name = folder.relativize(path).toString();
+                found.put(name, describe(path));
+                if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                    contents(path).forEach((inner, text) -> found.put(name + "/" + inner, text));
+            }
         }
         return found;
     }

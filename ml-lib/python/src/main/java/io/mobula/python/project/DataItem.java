@@ -2,6 +2,7 @@ package io.mobula.python.project;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
+import io.mobula.api.spi.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -57,6 +58,8 @@ record DataItem(String name, Path original, SortedMap<String, Stamp> entries) {
             @Override
             public FileVisitResult visitFile(Path entry, BasicFileAttributes facts) {
                 if (!facts.isRegularFile() && !facts.isDirectory()) return FileVisitResult.CONTINUE;
+                if (ProgramFiles.isPlaceholder(entry))
+                    return facts.isDirectory() ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 Stamp stamp = Stamp.of(facts);
                 entries.put(original.relativize(entry).toString(), stamp);
                 left = left.minus(new Size(stamp.sizeBytes, 1));

@@ -1,5 +1,6 @@
 package io.mobula.python.project;
 
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.python.project.DataItem.Size;
 import io.mobula.python.project.ProjectLayout.DataFile;
@@ -125,6 +126,7 @@ public record ProjectData(Optional<Path> source, List<DataFile> files, List<Stri
     }
 
     private Optional<Path> find(String path) {
-        return source.map(top -> top.resolve(path)).filter(Files::exists);
+        return source.map(top -> top.resolve(path))
+                .filter(place -> Files.exists(place) && !ProgramFiles.isPlaceholder(place));
     }
 }

@@ -2,6 +2,7 @@ package io.mobula.python.project;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.python.PythonException;
 import io.mobula.workflow.folder.UploadDescription;
@@ -164,7 +165,9 @@ final class ProjectListing {
 
     static List<Path> entries(Path folder) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList();
+            return entries.filter(entry -> !ProgramFiles.isPlaceholder(entry))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.run.reads;
 
+import io.mobula.api.spi.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -42,14 +43,14 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes facts) {
-                if (isSkipped(folder)) return FileVisitResult.SKIP_SUBTREE;
+                if (isSkipped(folder) || isPlaceholder(folder, facts)) return FileVisitResult.SKIP_SUBTREE;
                 tree.folders.add(folder);
                 return next();
             }
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes facts) {
-                if (facts.isRegularFile())
+                if (facts.isRegularFile() && !isPlaceholder(file, facts))
                     tree.files.put(file, new Stamp(facts.size(), facts.lastModifiedTime(), facts.fileKey()));
                 return next();
             }
@@ -69,6 +70,10 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
             }
         });
         return tree.size() > maxEntries ? Optional.empty() : Optional.of(tree);
+    }
+
+    private static boolean isPlaceholder(Path path, BasicFileAttributes facts) {
+        return (facts.isDirectory() || facts.size() == 0) && ProgramFiles.isPlaceholder(path);
     }
 
     static boolean isListable(Path folder) {

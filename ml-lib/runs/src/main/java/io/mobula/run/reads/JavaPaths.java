@@ -2,6 +2,7 @@ package io.mobula.run.reads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.ProgramFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,7 +166,7 @@ public final class JavaPaths {
     }
 
     private void addSettings(File file) {
-        if (!file.isFile() || file.length() > MAX_SETTINGS_BYTES) return;
+        if (!file.isFile() || file.length() > MAX_SETTINGS_BYTES || ProgramFiles.isPlaceholder(file.toPath())) return;
         try {
             for (String text : NO_PATH.split(new String(Files.readAllBytes(file.toPath()), UTF_8), 0))
                 if (JavaTexts.mayBePartOfPath(text) && (text.contains("/") || PathTexts.isFileName(text))) add(text);

@@ -2,6 +2,7 @@ package io.mobula.run.reads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.ProgramFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,7 +78,7 @@ public final class PathTexts {
         boolean isNamedSo = isNamedLikeScript(file);
         try {
             if (!Files.isRegularFile(file) || Files.size(file) > MAX_CODE_CHARS) return Optional.empty();
-            if (!isNamedSo && !Files.isExecutable(file)) return Optional.empty();
+            if ((!isNamedSo && !Files.isExecutable(file)) || ProgramFiles.isPlaceholder(file)) return Optional.empty();
             return Optional.of(new String(Files.readAllBytes(file), UTF_8))
                     .filter(code -> isNamedSo || code.startsWith("#!"));
         } catch (IOException unreadable) {

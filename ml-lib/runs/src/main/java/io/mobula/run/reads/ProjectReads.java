@@ -1,5 +1,6 @@
 package io.mobula.run.reads;
 
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProjectWatch;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.StepReads;
@@ -72,8 +73,10 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
                 .toList();
     }
 
-    private static boolean isData(Path file) {
-        return !NO_DATA.matcher(String.valueOf(file.getFileName())).matches() && Files.isRegularFile(file);
+    static boolean isData(Path file) {
+        return !NO_DATA.matcher(String.valueOf(file.getFileName())).matches()
+                && Files.isRegularFile(file)
+                && !ProgramFiles.isPlaceholder(file);
     }
 
     /** A step may count the files of the steps beside it, which only costs a needless run. */
@@ -83,7 +86,7 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
     }
 
     /** Each node has the project at another path. */
-    private static Path relative(Path file) {
+    static Path relative(Path file) {
         return Path.of("").toAbsolutePath().relativize(file);
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.session.host;
 
+import io.mobula.api.error.JobException;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.Failure;
@@ -77,7 +78,13 @@ record CallAnswer(ActorInstance life, HostedTask call, JobRuntime runtime, Runni
      * the answer is sent.
      */
     private @Nullable Outcome ended(@Nullable Object value, @Nullable Throwable failure, @Nullable Snapshots saving) {
-        Outcome outcome = failure == null ? of(value) : failed(cause(failure));
+        Outcome outcome;
+        try {
+            running.refuseWithheldUse(failure == null ? null : cause(failure));
+            outcome = failure == null ? of(value) : failed(cause(failure));
+        } catch (JobException notSent) {
+            outcome = failed(notSent);
+        }
         if (saving == null || isLoss(outcome)) return outcome;
         saving.stageEnded(call, outcome, this::give);
         return null;

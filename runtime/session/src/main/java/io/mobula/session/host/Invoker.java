@@ -51,7 +51,8 @@ public record Invoker(String node, JobRuntimes runtimes) implements BodyInvoker 
         JobFiles files = running.runtime().files();
         files.bodyBegins();
         try {
-            return running.runtime().payloads().run(task, running);
+            return running.<@Nullable Object>withAllFiles(
+                    () -> running.runtime().payloads().run(task, running));
         } finally {
             files.bodyEnded();
             running.awaitSends();

@@ -1,0 +1,145 @@
+package io.mobula.folders;
+
+import static io.mobula.folders.SmallCluster.contents;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.error.JobException;
+import io.mobula.system.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Work in any language that meets a path which has stayed with the program. */
+@EnabledOnOs(OS.LINUX)
+class PlaceholdersTest {
+    @TempDir
+    private Path base;
+
+    @AutoClose
+    private SmallCluster cluster;
+
+    private Path project;
+    private FileClient node;
+    private Path copy;
+
+    @BeforeEach
+    void start() throws IOException {
+        project = base.resolve("project");
+        for (String path : List.of("data/a", "parts/1.csv", "parts/2.csv", "run.log", "model"))
+            write(project, path, "old");
+        write(project, ".gitignore", "data/\n2.csv\n*.log\n.gitignore");
+        startProgram();
+    }
+
+    private void startProgram() throws IOException {
+        cluster = new SmallCluster(base);
+        node = cluster.node(1);
+        copy = node.workingFolder();
+    }
+
+    private static void write(Path folder, String path, String text) throws IOException {
+        Files.createDirectories(folder.resolve(path).getParent());
+        Files.writeString(folder.resolve(path), text);
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    /** Runs a body as an executor does. */
+    private void run(Executable body) throws Throwable {
+        node.await(cluster.server.publish());
+        long uses = node.countWithheldUses();
+        body.execute();
+        node.refuseWithheldUse(uses, null);
+        node.publishResult();
+    }
+
+    private void assertRefused(String path, Executable body) {
+        var failure = assertThrows(JobException.class, () -> run(body));
+        assertEquals(ErrorCode.FILES_NOT_SENT, failure.code());
+        assertTrue(failure.getMessage().contains("has used " + path + ", which"), failure.getMessage());
+        assertTrue(failure.getMessage().contains(Consent.LINE), failure.getMessage());
+    }
+
+    @Test
+    void workSeesTheNamesAndFailsOnlyIfItNeedsTheContents() throws Throwable {
+        Map<String, String> before = contents(project);
+        run(() -> {
+            assertEquals(List.of("data", "model", "parts", "run.log"), names(copy));
+            assertEquals(names(project.resolve("parts")), names(copy.resolve("parts")));
+            assertTrue(Files.isDirectory(copy.resolve("data")) && Files.isRegularFile(copy.resolve("parts/2.csv")));
+        });
+
+        assertRefused("data/", () -> names(copy.resolve("data")));
+        assertRefused("parts/2.csv", () -> Files.readString(copy.resolve("parts/2.csv")));
+        assertRefused(
+                "parts/2.csv",
+                () -> new ProcessBuilder("cat", copy + "/parts/2.csv").start().waitFor());
+        assertRefused("run.log", () -> Files.move(copy.resolve("run.log"), copy.resolve("moved")));
+        assertRefused("parts/2.csv", () -> Files.delete(copy.resolve("parts/2.csv")));
+        run(() -> {});
+        assertEquals(before, contents(project));
+    }
+
+    @Test
+    void aReaderFailsEvenIfItKeepsTheFileOpenOrAnotherBodyEndsFirst() throws IOException {
+        long uses = node.countWithheldUses();
+        try (var _ = Files.newInputStream(copy.resolve("parts/2.csv"))) {
+            for (int body = 0; body < 2; body++)
+                assertThrows(JobException.class, () -> node.refuseWithheldUse(uses, null));
+        }
+    }
+
+    @Test
+    void workAppendsToAnIgnoredLogAndAddsToAnIgnoredFolder() throws Throwable {
+        try (var log = Files.newBufferedWriter(copy.resolve("run.log"), CREATE, APPEND)) {
+            run(() -> write(copy, "data/b", "new"));
+            run(() -> log.append(" and new").flush());
+        }
+        run(() -> assertEquals(List.of("a", "b"), names(copy.resolve("data"))));
+
+        assertRefused("data/a", () -> Files.readString(copy.resolve("data/a")));
+        assertEquals(Map.of("a", "old", "b", "new"), contents(project.resolve("data")));
+        assertEquals("old and new", Files.readString(project.resolve("run.log")));
+    }
+
+    @Test
+    void aResultOfMissingDataDoesNotReplaceAFileOfTheProgram() throws IOException {
+        assertRefused("data/", () -> write(copy, "model", "of " + names(copy.resolve("data"))));
+
+        assertThrows(JobException.class, node::publishResult);
+        assertEquals("old", Files.readString(project.resolve("model")));
+    }
+
+    @Test
+    void placeholdersFollowTheProgramsFolderAndEndWithTheProgram() throws Throwable {
+        FileTrees.delete(project.resolve("parts"));
+        write(project, "later.log", "new");
+        run(() -> assertEquals(List.of("data", "later.log", "model", "run.log"), names(copy)));
+
+        cluster.close();
+        assertFalse(Files.exists(copy.resolve("data")));
+        write(project, Consent.FILE, Consent.LINE);
+        startProgram();
+        run(() -> assertEquals(contents(project), contents(copy)));
+    }
+}
