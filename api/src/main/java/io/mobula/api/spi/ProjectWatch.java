@@ -19,6 +19,9 @@ public interface ProjectWatch extends AutoCloseable {
 
     Use soFar();
 
+    /** The files that were read so far, without those that a process has open for writing. It takes milliseconds. */
+    Set<Path> onlyRead();
+
     /** The files that existed at the beginning, were read, and have changed since. */
     Set<Path> edited();
 

@@ -135,6 +135,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         inLoop(Executors.callable(() -> manager.rollBack(name, version)));
     }
 
+    /** Takes the digests of the files that a replica's factory has read. Returns a file that does not fit its version. */
+    Optional<String> hasRead(String replica, Map<String, String> files) throws Exception {
+        return inLoop(() -> manager.hasRead(replica, files));
+    }
+
     /** Takes a router's report about a deployment that scales. */
     void loaded(String name, Load load) throws Exception {
         inLoop(Executors.callable(() -> manager.loaded(name, load)));

@@ -1,10 +1,12 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.api.spi.AddedField;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.monitor.RolloutDetails;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The stored state of the {@link Controller}, from which it continues after a restart.
@@ -32,8 +34,19 @@ record ControllerSnapshot(
      *
      * @param number unique among the versions of all deployments
      * @param ordinal the version number that users see; each deployment counts from 1
+     * @param files the digests of the files that its factory has read
      */
-    record Version(long number, Facts facts, long ordinal, ActorHandle<Starter> starter) {
+    record Version(
+            long number,
+            Facts facts,
+            long ordinal,
+            ActorHandle<Starter> starter,
+            @AddedField Optional<Map<String, String>> files) {
+        /** Reads snapshots of earlier releases, which have no files. */
+        Version(long number, Facts facts, long ordinal, ActorHandle<Starter> starter) {
+            this(number, facts, ordinal, starter, Optional.empty());
+        }
+
         /** Reads snapshots of earlier releases, which have no ordinal. */
         Version(long number, Facts facts, ActorHandle<Starter> starter) {
             this(number, facts, 1, starter);

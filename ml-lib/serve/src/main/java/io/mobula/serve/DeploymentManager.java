@@ -123,6 +123,10 @@ final class DeploymentManager {
                 .ifPresent(there -> decide(there, FleetEvent.RollbackAsked.byUser(name, version)));
     }
 
+    Optional<String> hasRead(String replica, Map<String, String> files) {
+        return fleet.replica(replica).flatMap(state -> versions.addFiles(state.version(), files));
+    }
+
     void loaded(String name, Load load) {
         state(name).ifPresent(deployment -> {
             traffic.loaded(deployment, load, System.nanoTime());

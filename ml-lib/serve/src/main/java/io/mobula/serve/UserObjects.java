@@ -17,7 +17,12 @@ final class UserObjects {
     /** Returns the result of the factory, or {@link KeyedObjects} if each key has its own. Exceptions of the factory are passed on unchanged. */
     static Object create(Blueprints blueprints, RunningFactory context, ClassLoader loader) throws Exception {
         Body factory = blueprints.factory().body(loader);
-        if (blueprints.objectsOfKeys().isEmpty()) return checked(blueprints, () -> context.run(factory));
+        if (blueprints.objectsOfKeys().isEmpty()) {
+            Callable<Object> create = () -> checked(blueprints, () -> context.run(factory));
+            boolean hasProcess =
+                    blueprints.startsProcess() || blueprints.server().isPresent();
+            return hasProcess ? create.call() : FactoryFiles.create(context.id(), create);
+        }
         int max = blueprints.objectsOfKeys().get();
         if (!blueprints.startsProcess())
             return new KeyedObjects(

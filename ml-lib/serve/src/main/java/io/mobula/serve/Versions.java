@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
+import io.mobula.run.reads.ReadTracker;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetState;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -32,6 +34,9 @@ final class Versions {
 
     private final Map<Long, Version> byNumber = new LinkedHashMap<>();
     private long next = 1;
+
+    /** The digests of the files that the factory of each version has read. */
+    private final Map<Long, Map<String, String>> files = new LinkedHashMap<>();
 
     /** The ordinal of each deployment's newest version, which a rollback or a failure may have retired. */
     private final Map<String, Long> lastOrdinals = new LinkedHashMap<>();
@@ -72,9 +77,24 @@ final class Versions {
         return find(number).map(Version::ordinal).orElse(0L);
     }
 
-    /** Whether two versions come from equal deploys. */
+    /** Remembers the files of a new replica, unless one of them does not fit its version. Returns that file. */
+    Optional<String> addFiles(long number, Map<String, String> read) {
+        Optional<String> changed = FactoryFiles.firstChange(filesOf(number), read);
+        var all = new TreeMap<>(filesOf(number));
+        all.putAll(read);
+        if (changed.isEmpty() && byNumber.containsKey(number) && all.size() <= ReadTracker.MAX_READS)
+            files.put(number, all);
+        return changed;
+    }
+
+    private Map<String, String> filesOf(long number) {
+        return files.getOrDefault(number, Map.of());
+    }
+
+    /** Whether two versions come from equal deploys, and their factories have read the same. */
     boolean areEqual(long one, long other) {
-        return name(one).flatMap(first -> name(other).filter(first::repeats)).isPresent();
+        return name(one).flatMap(first -> name(other).filter(first::repeats)).isPresent()
+                && FactoryFiles.firstChange(filesOf(one), filesOf(other)).isEmpty();
     }
 
     private Optional<StarterName> name(long number) {
@@ -98,6 +118,7 @@ final class Versions {
     /** Forgets a version and ends its starter. */
     void retire(long number) {
         Version retired = byNumber.remove(number);
+        files.remove(number);
         if (retired != null) retired.starter().kill();
     }
 
@@ -236,8 +257,8 @@ final class Versions {
 
     List<ControllerSnapshot.Version> snapshot() {
         var saved = new ArrayList<ControllerSnapshot.Version>();
-        byNumber.forEach(
-                (number, v) -> saved.add(new ControllerSnapshot.Version(number, v.facts(), v.ordinal(), v.starter())));
+        byNumber.forEach((number, v) -> saved.add(new ControllerSnapshot.Version(
+                number, v.facts(), v.ordinal(), v.starter(), Optional.ofNullable(files.get(number)))));
         return saved;
     }
 
@@ -246,6 +267,7 @@ final class Versions {
         lastOrdinals.putAll(state.lastOrdinals());
         for (ControllerSnapshot.Version v : state.versions()) {
             byNumber.put(v.number(), new Version(v.facts(), v.ordinal(), v.starter(), ""));
+            v.files().ifPresent(read -> files.put(v.number(), read));
             lastOrdinals.merge(v.facts().name(), v.ordinal(), Math::max);
             if (name(v.number()).isPresent()) addTo(histories, v.number());
         }

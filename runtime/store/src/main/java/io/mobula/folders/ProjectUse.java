@@ -133,6 +133,15 @@ public final class ProjectUse implements ProjectWatch {
     }
 
     @Override
+    public Set<Path> onlyRead() {
+        var files = new HashSet<>(soFar().read());
+        var open = new OpenFiles(Path.of("/"));
+        files.removeIf(file -> open.isWritten(file.toString()));
+        files.retainAll(soFar().read()); // a writer may have closed it meanwhile
+        return files;
+    }
+
+    @Override
     public void close() {
         synchronized (ProjectUse.class) {
             OPEN.remove(this);
