@@ -213,8 +213,24 @@ final class ReturnedFiles {
                         parts.stream().anyMatch(this::isWithheld)
                                 ? Obstacles.notSent(remedy)
                                 : "another machine has changed that database too. " + Obstacles.ONE_WRITER);
+            prepareSwap(parts);
             for (Change part : parts) if (!SqliteFiles.isUnchanged(part)) write(part);
             return Optional.empty();
+        }
+
+        /** A kill between the renames of a main file and its log must not leave a pair that does not fit. */
+        private void prepareSwap(List<Change> parts) throws IOException {
+            var changed = new HashMap<Path, FileEntry>();
+            for (Change part : parts)
+                if (!Entries.keepsContent(part)) changed.put(placeOf(part.getAfter().getPath()), part.getAfter());
+            Path main = placeOf(SqliteFiles.mainOf(parts.getFirst().getAfter().getPath()));
+            FileEntry newMain = changed.get(main);
+            FileEntry newLog = changed.get(SqliteFiles.logOf(main));
+            if (newMain == null || newLog == null || !Files.isRegularFile(main)) return;
+            SqliteSwap.Replacer replacer = (place, draft) -> {
+                var _ = writer.write(folder.index.entry(folder.index.root().relativize(place).toString()), Optional.of(draft));
+            };
+            new SqliteSwap(main, kept.drafts(), replacer).prepare(drafts.of(newMain).orElseThrow(), drafts.of(newLog));
         }
 
         private boolean isWithheld(Change change) {

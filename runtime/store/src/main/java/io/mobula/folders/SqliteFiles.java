@@ -49,8 +49,13 @@ final class SqliteFiles {
         }
     }
 
+    /** The write-ahead log. */
+    static Path logOf(Path main) {
+        return Path.of(main + WAL);
+    }
+
     static boolean hasLog(Path main) {
-        return Files.exists(Path.of(main + WAL));
+        return Files.exists(logOf(main));
     }
 
     /** Whether the file only serves the connections of its own machine, so that it must not travel. Readers make them too. */
