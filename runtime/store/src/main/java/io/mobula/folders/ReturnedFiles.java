@@ -222,15 +222,18 @@ final class ReturnedFiles {
         private void prepareSwap(List<Change> parts) throws IOException {
             var changed = new HashMap<Path, FileEntry>();
             for (Change part : parts)
-                if (!Entries.keepsContent(part)) changed.put(placeOf(part.getAfter().getPath()), part.getAfter());
+                if (!Entries.keepsContent(part))
+                    changed.put(placeOf(part.getAfter().getPath()), part.getAfter());
             Path main = placeOf(SqliteFiles.mainOf(parts.getFirst().getAfter().getPath()));
             FileEntry newMain = changed.get(main);
             FileEntry newLog = changed.get(SqliteFiles.logOf(main));
             if (newMain == null || newLog == null || !Files.isRegularFile(main)) return;
             SqliteSwap.Replacer replacer = (place, draft) -> {
-                var _ = writer.write(folder.index.entry(folder.index.root().relativize(place).toString()), Optional.of(draft));
+                var _ = writer.write(
+                        folder.index.entry(folder.index.root().relativize(place).toString()), Optional.of(draft));
             };
-            new SqliteSwap(main, kept.drafts(), replacer).prepare(drafts.of(newMain).orElseThrow(), drafts.of(newLog));
+            new SqliteSwap(main, kept.drafts(), replacer)
+                    .prepare(drafts.of(newMain).orElseThrow(), drafts.of(newLog));
         }
 
         private boolean isWithheld(Change change) {

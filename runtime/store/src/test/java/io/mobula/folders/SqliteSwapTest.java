@@ -47,7 +47,8 @@ class SqliteSwapTest {
         Path wanted;
         Path folder = Files.createDirectory(base.resolve("node"));
         try (Connection database = connect(folder, "wal")) {
-            Path main = Path.of(query(database, "select file from pragma_database_list").getFirst());
+            Path main = Path.of(
+                    query(database, "select file from pragma_database_list").getFirst());
             home = advance(database, main, inOldLog);
             wanted = advance(database, main, inNewLog);
         }
