@@ -189,7 +189,7 @@ def test_the_code_in_an_input_travels_and_a_retry_brings_its_classes(notebook):
     retry = notebook.upload("flow", with_classes=True)
 
     assert (in_worker(start, f"{change}({rate}.value)"), in_worker(retry, f"{rate}.value")) == (7, 4)
-    with pytest.raises(ChildProcessError, match=r"'double'.* name it in the code that you upload"):
+    with pytest.raises(ChildProcessError, match=r"'double'.* name it in the code that you start"):
         in_worker(retry, change)
 
 

@@ -26,7 +26,7 @@ class Mistake(NamedTuple):
 
 
 class DefinitionError(MobulaError):
-    """The cluster could not start, register or deploy a definition."""
+    """An uploaded file could not be applied, or the options of a call are too long."""
 
     def __init__(self, code: str, message: str, mistakes: Sequence[Mistake]) -> None:
         super().__init__(code, message)

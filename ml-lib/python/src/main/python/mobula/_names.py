@@ -11,7 +11,7 @@ from typing import Any, TypeVar
 F = TypeVar("F", bound=Callable[..., Any])
 
 MAIN = "__main__"
-"""The module of a notebook, of a prompt and of a script. In a worker, it has the snapshot of the upload."""
+"""The module of a notebook, of a prompt and of a script. In a worker, it has the snapshot of the program."""
 
 _RANDOM_MODULES = {"Random": "random", "RandomState": "numpy.random"}
 

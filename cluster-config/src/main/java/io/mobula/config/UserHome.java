@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Finds paths that begin with {@code ~}. That is the folder in the variable {@code HOME}, as for shells and Python.
  * Earlier releases used the account's home instead, so a path that exists there stays in use. The Python package has
- * this rule too, in {@code _client/cluster.py}.
+ * this rule too, in {@code _settings/folder.py}.
  *
  * @param ofAccount the folder that the system's list of users names; in containers, it often differs from {@code HOME}
  * @param ofVariable the folder in {@code HOME}; without that variable, the account's

@@ -108,15 +108,15 @@ class Steps:
         return results
 
     def sweep(self, name: str, function: Code, /, **keywords: object) -> dict[str, Any]:
-        """Runs a sweep with the keywords of `Client.sweep`. Returns the best `config`, `metrics` and `checkpoint`."""
+        """Runs a sweep with the keywords of `mobula.sweep`. Returns the best `config`, `metrics` and `checkpoint`."""
         return dict(self._run(self._requests().sweep(name, function, keywords)))
 
     def train(self, name: str, function: Code, /, **keywords: object) -> dict[str, Any]:
-        """Trains with the keywords of `Client.train`. Returns the last `metrics` and `checkpoint`."""
+        """Trains with the keywords of `mobula.train`. Returns the last `metrics` and `checkpoint`."""
         return dict(self._run(self._requests().train(name, function, keywords)))
 
     def deploy(self, name: str, cls: Code, /, **keywords: object) -> dict[str, Any]:
-        """Deploys a class with the keywords of `Client.deploy`. Returns its `version` and `url` when it serves."""
+        """Deploys a class with the keywords of `mobula.deploy`. Returns its `version` and `url` when it serves."""
         return dict(self._run(self._requests().deploy(name, cls, keywords)))
 
     def sleep(self, name: str, time: Seconds) -> None:

@@ -1,6 +1,6 @@
 """Code that travels by value, because no worker can import it (ADR 125).
 
-The snapshot of an upload has those globals of the program's `__main__` that the code needs. A worker loads them into
+A snapshot has those globals of the program's `__main__` that the code needs. A worker loads them into
 its own `__main__`, so a pickle names a class of a notebook in the same way in all processes.
 """
 

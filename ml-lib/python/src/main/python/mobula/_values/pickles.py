@@ -144,7 +144,7 @@ def load(view: memoryview) -> Any:
     except AttributeError as missing:
         if MAIN not in str(missing):  # pickle names the module in no field
             raise
-        remedy = "A value needs this code. Run the cell that defines it, and name it in the code that you upload"
+        remedy = "A value needs this code. Run the cell that defines it, and name it in the code that you start"
         raise AttributeError(f"{missing}. {remedy}") from None
 
 

@@ -26,7 +26,7 @@ public abstract class IgnoreRules {
 
     /** The runtime's service. */
     public interface Reader {
-        IgnoreRules above(Path project, List<String> excluded) throws IOException;
+        IgnoreRules above(Path project) throws IOException;
     }
 
     private static final class Installed {
@@ -37,12 +37,7 @@ public abstract class IgnoreRules {
 
     /** The rules around a project. Call {@link #within} with the project to judge its entries. */
     public static IgnoreRules above(Path project) throws IOException {
-        return above(project, List.of());
-    }
-
-    /** @param excluded patterns that count like the first lines of the project's {@code .mobulaignore} */
-    public static IgnoreRules above(Path project, List<String> excluded) throws IOException {
-        return Installed.READER.above(project, excluded);
+        return Installed.READER.above(project);
     }
 
     /** Whether the folder is an environment or a cluster's own. No rule sends such a folder. */

@@ -26,7 +26,7 @@ public record JobCommand(
         List<String> arguments, Optional<String> input, Optional<String> inputFile, boolean printsResult) {
     public static final String VARIABLE = "MOBULA_COMMAND";
 
-    /** Begins the last line of a job that has started a run. Nodes and Python clients of {@code f9ca2fbd} need this line. */
+    /** Begins the last line of a job that has started a run. */
     public static final String STARTED = "Started run ";
 
     /** The node replaces {@code $NAME} in a job's variables, so the value has JSON's escape for that character. */

@@ -40,8 +40,8 @@ public final class FolderRules extends IgnoreRules {
     /** Gives the rules to the libraries. */
     public static final class Service implements Reader {
         @Override
-        public IgnoreRules above(Path project, List<String> excluded) throws IOException {
-            return around(project, excluded, System.getenv());
+        public IgnoreRules above(Path project) throws IOException {
+            return around(project, System.getenv());
         }
     }
 
@@ -54,23 +54,22 @@ public final class FolderRules extends IgnoreRules {
 
     /** The rules for the entries of a project. */
     public static IgnoreRules of(Path project) throws IOException {
-        return around(project, List.of(), System.getenv()).within(project);
+        return around(project, System.getenv()).within(project);
     }
 
     /** The same as {@code of(project).withoutGit()}, but it reads less. */
     public static IgnoreRules withConsent(Path project) throws IOException {
-        return around(project, List.of(), System.getenv()).withoutGit().within(project);
+        return around(project, System.getenv()).withoutGit().within(project);
     }
 
     /** @param variables say where the user's settings of Git are */
-    static FolderRules around(Path project, List<String> excluded, Map<String, String> variables) throws IOException {
+    static FolderRules around(Path project, Map<String, String> variables) throws IOException {
         Path real = Files.exists(project) ? project.toRealPath() : project.toAbsolutePath();
         var alone = new FolderRules(placeOf(real), List.of(), Optional.of(GitView.unread(variables)), State.OPEN);
         FolderRules outer = inRepository(real, variables).orElse(alone);
         List<PatternList> lists = outer.ownLists;
         if (isClusterFolder(real))
             lists = PatternList.of(alone.place, KnownNames.OF_CLUSTER).after(lists);
-        lists = PatternList.of(alone.place, excluded).after(lists);
         return new FolderRules(alone.place, lists, outer.git, State.ABOVE_PROJECT);
     }
 

@@ -75,7 +75,7 @@ public record PackedProject(String code, Environment environment, List<String> p
     }
 
     static PackedProject of(Path path, Optional<String> interpreter, Set<Path> leftOut, Map<String, String> variables) {
-        return of(path, interpreter, leftOut, variables, ProgramEnvironment.ofUpload(path));
+        return of(path, interpreter, leftOut, variables, ProgramEnvironment.NONE);
     }
 
     /** Reads the folder of a running Python program. */
@@ -84,7 +84,7 @@ public record PackedProject(String code, Environment environment, List<String> p
         return of(folder, interpreter, leftOut, System.getenv(), program);
     }
 
-    private static PackedProject of(
+    static PackedProject of(
             Path path,
             Optional<String> interpreter,
             Set<Path> leftOut,

@@ -75,7 +75,7 @@ public final class ProgramPack {
      */
     static SortedMap<String, Archive.File> filesOfNamed(
             Path project, Set<Path> leftOut, List<String> notUploaded, Consumer<String> notes) throws IOException {
-        ProjectListing listing = ProjectListing.ofNamed(project, leftOut, List.of());
+        ProjectListing listing = ProjectListing.ofNamed(project, leftOut);
         Parts parts = split(listing.places, listing.found.stream().filter(one -> !one.isPrivate()), SAVED_OF_NAMED);
         IgnoredList.note(listing).ifPresent(notes);
         if (!parts.data.isEmpty()) parts.files.putAll(LargeFiles.entries(listing.places.top, parts.data, notes));
@@ -158,7 +158,7 @@ public final class ProgramPack {
                                 listing.sharedFolders)
                         .toFile());
         return new PackedProject.Draft(places.top, packages, files, installed)
-                .finish(interpreter, System.getenv(), ProgramEnvironment.of(own));
+                .finish(interpreter, System.getenv(), new ProgramEnvironment(own));
     }
 
     /** The nearest folder above the script that names packages. */

@@ -9,8 +9,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The settings that a Python client has sent with its code, in a file of the project. {@code mobula._client.program}
- * writes it.
+ * The settings that a Python program has sent with its code, in a file of the project. {@code mobula._libraries.named}
+ * writes {@code env} and {@code secrets}. Stored work may also have the others.
  *
  * @param interpreter the program's own, if the cluster is on its machine
  * @param env the variables that the program has named

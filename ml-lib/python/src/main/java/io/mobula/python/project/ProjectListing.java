@@ -73,12 +73,8 @@ final class ProjectListing {
         return listing;
     }
 
-    /**
-     * Lists a folder, or a script with its lock.
-     *
-     * @param excluded patterns that count like the first lines of {@code .mobulaignore}
-     */
-    static ProjectListing ofNamed(Path project, Set<Path> leftOut, List<String> excluded) throws IOException {
+    /** Lists a folder, or a script with its lock. */
+    static ProjectListing ofNamed(Path project, Set<Path> leftOut) throws IOException {
         if (!Files.exists(project)) throw refusal(project, "it does not exist");
         boolean isFolder = Files.isDirectory(project);
         if (!isFolder && !project.toString().matches("(?s).*\\.(py|ipynb)"))
@@ -86,7 +82,7 @@ final class ProjectListing {
         Path top = isFolder ? project : project.resolveSibling("");
         var listing = new ProjectListing(Kind.NAMED, new ProgramPack.Places(top, top, top, List.of()), leftOut);
         if (isFolder) {
-            IgnoreRules rules = IgnoreRules.above(project, excluded);
+            IgnoreRules rules = IgnoreRules.above(project);
             listing.addFolder(top, UploadDescription.isChosen(top) ? rules.withoutGit() : rules, Integer.MAX_VALUE);
         }
         String script = String.valueOf(project.getFileName());

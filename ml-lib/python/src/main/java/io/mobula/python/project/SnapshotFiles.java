@@ -1,6 +1,6 @@
 package io.mobula.python.project;
 
-/** The files in which the Python client sends code that no worker can import. {@code mobula._snapshot} describes them. */
+/** The files in which a Python program sends code that no worker can import. {@code mobula._snapshot} describes them. */
 final class SnapshotFiles {
     static final String MODULE = "__main__";
     static final String SOURCES = ".mobula-snapshot.txt";

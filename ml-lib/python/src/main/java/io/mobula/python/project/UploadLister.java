@@ -21,8 +21,8 @@ import java.util.Set;
  * The JVM beside a Python client, which tells {@code mobula._client.listing} the files of each upload. So ignored files
  * never leave that machine. It ends with its socket.
  *
- * <p>A message is a list of texts. Each text ends with NUL, and an empty one ends the list. A question has the folder, and
- * then patterns of further files to leave out. An answer has pairs of a kind and a value.
+ * <p>A message is a list of texts. Each text ends with NUL, and an empty one ends the list. A question has only the folder.
+ * An answer has pairs of a kind and a value.
  */
 public final class UploadLister {
     private UploadLister() {}
@@ -32,7 +32,7 @@ public final class UploadLister {
         try (var socket = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
             InputStream in = new BufferedInputStream(Channels.newInputStream(socket));
             for (List<String> question = read(in); !question.isEmpty(); question = read(in)) {
-                List<String> answer = answer(Path.of(question.getFirst()), question.subList(1, question.size()));
+                List<String> answer = answer(Path.of(question.getFirst()));
                 var text = new StringBuilder();
                 answer.forEach(item -> text.append(item).append('\0'));
                 Channels.newOutputStream(socket)
@@ -58,9 +58,9 @@ public final class UploadLister {
         return List.of();
     }
 
-    private static List<String> answer(Path project, List<String> excluded) {
+    private static List<String> answer(Path project) {
         try {
-            ProjectListing listing = ProjectListing.ofNamed(project, Set.of(), excluded);
+            ProjectListing listing = ProjectListing.ofNamed(project, Set.of());
             var answer = new ArrayList<String>();
             for (ProjectListing.Found one : listing.found)
                 if (!one.isPrivate()) answer.addAll(List.of("file", one.path()));

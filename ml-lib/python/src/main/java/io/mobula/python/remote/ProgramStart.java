@@ -50,7 +50,7 @@ final class ProgramStart implements AutoCloseable {
         Optional<PackedProject> fixed = Optional.empty();
         if (address.isPresent() && !followsFiles)
             fixed = Optional.of(
-                    PackedProject.of(folder, Optional.empty(), Set.of(), ProgramEnvironment.of(setup.files())));
+                    PackedProject.of(folder, Optional.empty(), Set.of(), new ProgramEnvironment(setup.files())));
         else if (requirements != RequirementsCheck.Result.MET)
             fixed = new ProgramPack(live.places(folder, setup.ownFolders()), Set.of(), setup.installed())
                     .packRequired(settings.text("python"), setup);

@@ -63,7 +63,7 @@ final class KitAsks implements Asks {
                         Path.of(given.text("folder")),
                         given.findText("interpreter"),
                         Set.of(),
-                        ProgramEnvironment.of(given.mapOf("files", byte[].class)));
+                        new ProgramEnvironment(given.mapOf("files", byte[].class)));
                 code = new Code(project, new PythonProject(project).workflow(given.text("target")));
             }
             case "await_idle" -> engine.awaitIdle();

@@ -13,6 +13,7 @@ import io.mobula.api.TaskContext;
 import io.mobula.python.Python;
 import io.mobula.run.log.Digests;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,7 +214,7 @@ class EnvironmentsTest extends ProjectFolders {
         var files = ProgramPack.filesOfNamed(
                 project, Set.of(), Surroundings.of(project, variables).ignored(), _ -> {});
         return new PackedProject.Draft(project, project, files, GREET)
-                .finish(Optional.empty(), variables, ProgramEnvironment.ofUpload(project));
+                .finish(Optional.empty(), variables, ProgramEnvironment.NONE);
     }
 
     @Test
@@ -295,12 +297,15 @@ class EnvironmentsTest extends ProjectFolders {
 
     @Test
     void pickledCodeChoosesThePythonOfAProjectWithRequirements() throws Exception {
-        write("ml/.mobula/environment/.python-version", "3.99");
-        assertFalse(pack("ml").files().containsKey(".python-version"));
+        write("ml/main.py", "");
+        var program = new ProgramEnvironment(Map.of(".python-version", "3.99".getBytes(StandardCharsets.UTF_8)));
+        Supplier<PackedProject> pack =
+                () -> PackedProject.of(folder.resolve("ml"), Optional.empty(), Set.of(), variables, program);
+        assertFalse(pack.get().files().containsKey(".python-version"));
         write("ml/requirements.txt", LOCAL + "greet");
-        assertRefused(() -> pack("ml"), "No interpreter found for Python 3.99");
+        assertRefused(pack::get, "No interpreter found for Python 3.99");
         write("ml/.python-version", "3.98");
-        assertRefused(() -> pack("ml"), "No interpreter found for Python 3.98");
+        assertRefused(pack::get, "No interpreter found for Python 3.98");
     }
 
     @Test

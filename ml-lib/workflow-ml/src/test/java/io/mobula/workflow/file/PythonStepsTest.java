@@ -170,7 +170,7 @@ class PythonStepsTest extends FileTests {
         for (String part : List.of("\"seed\" is missing", "\"depths\" must be a list", "\"count\" is missing"))
             assertContains(part, wrong);
         String listed = "{\".pickles\": [{\"input\": \"seed\", \"type\": \"tuple\"}]}";
-        assertContains("Start the run with the Python client", refusal(flow, listed));
+        assertContains(".pickles", refusal(flow, listed));
     }
 
     @Test
