@@ -10,6 +10,7 @@ import sys
 import time
 import zipfile
 import zlib
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -22,7 +23,7 @@ pytestmark = pytest.mark.skipif(not CLUSTER, reason="only a cluster has other ma
 
 SETTINGS = """
 RATE = 1
-TOKEN = None
+TOKEN = LARGE = None
 
 class Database:
     PASSWORD = None
@@ -56,45 +57,56 @@ def length(read):
 WITH_INIT = """
 import json, os, sys, mobula, probes, settings
 
+KEY = os.environ["PLANTED"].replace("variable", "script")
+
 def main(name=os.environ["MOBULA_TEST_NAME"]):
-    address = mobula.init(namespace=name)["address"]
+    address = mobula.init(namespace=name, runtime_env={"env_vars": {"OF_INIT": KEY + "init"}})["address"]
     settings.RATE, settings.TOKEN = 2, open("notes.txt").read()
     settings.Database.PASSWORD = os.environ["PLANTED_LATER"] = settings.log_in()
 
     class Looker(mobula.Restorable):
         def __init__(self, *_): pass
-        def look(self): return probes.seen()
+        def look(self): return seen()
         def snapshot(self): return 0
         def restore(self, state): pass
 
     def report(_):
-        return {"equal": float(probes.seen() == first)}
+        return {"equal": float(seen() == first)}
 
     first = mobula.get(mobula.remote(lambda look: look()).remote(probes.seen))
-    actor = mobula.remote(Looker).options(name=name, lifetime="detached").remote()
-    keys = mobula.by_key(name).define(Looker)
-    service = mobula.deploy(name, Looker, listen={"port": 0})
+    own = {"runtime_env": {"env_vars": {"OF_ACTOR": KEY + "option"}}}
+    actor = mobula.remote(Looker).options(name=name, lifetime="detached", **own).remote(KEY + "constructor")
+    keys = mobula.by_key(name).options(**own).define(Looker, KEY + "constructor")
+    service = mobula.deploy(name, Looker, model=[KEY + "model"], listen={"port": 0})
     others = [*mobula.get([actor.look.remote(), keys.of("a").look.remote()]), service.handle().look()]
-    others.append(mobula.start(flow).result())
     search = mobula.sweep(name, report, space={"n": {"choice": [1]}}, search="grid", maximize="equal", quiet=True)
     trained = mobula.train(name, lambda worker: worker.report(**report(0)), workers=1)
+    settings.LARGE = (KEY + "large").ljust(17 << 20)
+    others.append(mobula.start(flow).result())
     differing = [one for one in others if list(one) != first]
     print(json.dumps([address, first, differing, search.best.value, trained.metrics["equal"]]))
 
+def seen():
+    assert os.environ["OF_INIT"] == KEY + "init"
+    return probes.seen()
+
+def with_large():
+    assert settings.LARGE.rstrip() == KEY + "large"
+    return seen()
+
 @mobula.workflow
 def flow(w):
-    return w.task("look", probes.seen)
+    return w.options(retry=0).task("look", with_large)
 
 main()
 """
 
 CLEAN_UP = """
-import os, mobula
-name = os.environ["MOBULA_TEST_NAME"]
-mobula.init(namespace=name)
-mobula.kill(mobula.get_actor(name))
-mobula.by_key(name).remove()
-mobula.get_service(name).remove()
+import sys, mobula
+for name in sys.argv[1:]:
+    mobula.kill(mobula.get_actor(name, namespace=name))
+    mobula.by_key(name, name).remove()
+    mobula.get_service(name).remove()
 """
 
 WITH_CONNECT = """
@@ -221,16 +233,17 @@ def test_no_node_stores_or_shows_a_private_value(monkeypatch, tmp_path):
     start, mark = time.time() - 1, f"planted-{os.urandom(4).hex()}"
     refusing, agreeing = (Project(tmp_path / consent, mark, consent) for consent in ("none", "variables"))
 
-    assert refusing.seen_by_work() == ([[2, *["refused"] * 5], [], 1, 1], "refused")
+    with ThreadPoolExecutor() as pool:
+        without_consent, with_consent = pool.map(Project.seen_by_work, (refusing, agreeing))
+    assert without_consent == ([[2, *["refused"] * 5], [], 1, 1], "refused")
     assert refusing.run("upload.py", "--password", f"{mark}-argument") == "2"
-    assert agreeing.seen_by_work() == ([[2, 25, 23, 25, 23, 23], [], 1, 1], "25 25")
+    assert with_consent == ([[2, 25, 23, 25, 23, 23], [], 1, 1], "25 25")
     refusing.run("-m", "mobula", "backup", "create", tmp_path / "backup")
 
     cache = Path(os.environ.get("XDG_CACHE_HOME", Path.home() / ".cache"), "mobula")
     files = list(files_since(start, CLUSTER, cache, tmp_path / "backup"))
     places = [*files, *answers(mobula.connect()._api, agreeing.name)]
-    for one in refusing, agreeing:
-        one.run("clean.py")
+    refusing.run("clean.py", refusing.name, agreeing.name)
     found = {(place, one.decode()) for place, data in places for one in marks_in(data) if mark.encode() in one}
     assert {(place, one) for place, one in found if not one.endswith("-open")} == set()
     for top in cache, tmp_path / "backup":  # the search finds a file that may travel

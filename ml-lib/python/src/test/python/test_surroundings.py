@@ -6,6 +6,8 @@ import os
 import pytest
 
 from mobula._libraries.surroundings import surroundings
+from mobula._settings import start
+from mobula._snapshot.code_hash import names_in
 from mobula._snapshot.module_path import own_roots
 from mobula._snapshot.writer import Snapshot
 
@@ -70,3 +72,17 @@ def test_a_named_folder_that_has_a_used_module_counts_with_its_other_files(proje
         return load, os.listdir("data")
 
     assert around(fit, folder).paths() == [str(folder / "data/day/1.csv")]
+
+
+@pytest.mark.parametrize(("target", "is_read"), [("job:fit", False), ("job:tuned", True), ("options:*", False)])
+def test_the_command_line_counts_only_for_code_that_reaches_its_reader(project, target, is_read):
+    options = "import sys\nRATE = 1\nWORDS = sys.argv[1:]\nDEPTH = len(WORDS)"
+    job = "import options\ndef fit(): return options.RATE\ndef tuned(): return options.DEPTH"
+    assert ("argv" in names_in([target], (project({"options.py": options, "job.py": job}),)).words) == is_read
+
+
+def test_trials_get_checksums_of_the_programs_globals_only_with_consent(project):
+    project({"login.py": "PIN = int('4711')"})
+    checksums = start.checksums_of(importlib.import_module("login"), ["PIN"])
+    assert start.describe([("login", "PIN")], has_consent=True) == [("login", ["PIN"], checksums)]
+    assert start.describe([("login", "PIN")], has_consent=False) == [("login", ["PIN"], None)]

@@ -2,26 +2,26 @@
 
 import dataclasses
 import os
-import pickle
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 from mobula._flow.inputs import check_argument_name
-from mobula._libraries import named
-from mobula._libraries.settings import OTHER_WORK, CodeReads, StepStart
+from mobula._libraries import command_line, named
+from mobula._libraries.settings import StepStart, note
 from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
 from mobula._protocol.messages import Held
-from mobula._remote import settings
+from mobula._remote import encryption, settings, values
 from mobula._remote.actors import ActorClass, ActorHandle, ActorMethod
 from mobula._remote.functions import RemoteFunction
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
-from mobula._settings import checksums, logs, preview
-from mobula._snapshot import VALUES_FILE, WORK, environment, sent_code
-from mobula._snapshot.digest import digest
+from mobula._settings import logs, preview, start
+from mobula._snapshot import VALUES_FILE, WORK, environment, reader, sent_code
+from mobula._snapshot.code_hash import names_in
 from mobula._snapshot.module_path import editable_roots, own_roots
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
 
@@ -36,14 +36,6 @@ def collect_files() -> None:
 def value_of(argument: object) -> object:
     """An argument that is a ref stands for its value, as it does for a task."""
     return get(argument) if isinstance(argument, ObjectRef) else argument
-
-
-def _start_without(words: list[str], sent: list[str]) -> dict[str, object]:
-    """Stands for the command line in the archive, which nodes unpack. Other arguments give another archive."""
-    if not words:
-        return {}
-    mark = digest(bytes(current().ask("encrypt", ascii(sent).encode()))) if sent else ""
-    return {"withheld": [len(words), "A module in `preload` is imported without it"], "mark": mark}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -120,45 +112,50 @@ class Script:
 
     def _pack(self, needs: Needs) -> tuple[dict[str, object], ObjectRef[Any]]:
         work = self._snapshot.add_value(WORK, (self._positional, self._named), self._uses)
-        reads, step = CodeReads(work, self._folder, self._snapshot), needs.step or OTHER_WORK
+        used = [one for one in reader.reached_by(work, self._snapshot.versions) if reader.global_of(one) is None]
+        names = names_in(used, self._snapshot.roots, self._snapshot.words)
         held: list[Held] = []
         arrays: Arrays = []
         with packing.holding(held):
             files = self._snapshot.files(arrays)
         sent_code.names.update(self._uses)
         present = settings.to_store(current())  # after the code, which decides which globals travel
-        words = reads.arguments(step)
-        arguments = [] if isinstance(present.arguments, int) else words
-        if isinstance(present.arguments, int):
-            reads.withhold_arguments()
-        else:
+        is_read, has_consent = not names.words.isdisjoint(command_line.READERS), not isinstance(present.arguments, int)
+        words = command_line.own() if is_read or needs.step else []
+        if is_read and sys.argv[1:] and not words:
+            note("The code reads the command line, but gets only that of a script. Pass the values as arguments")
+        arguments = words if has_consent else []
+        setting_files = named.present().files(has_env=False) | command_line.files(words, arguments)
+        if has_consent:
             present = present._replace(arguments=arguments)
-        setting_files = reads.files(step, arguments, _start_without(words, arguments))
+        changed = {(one.place.module, one.place.path[0]) for one in present.changes}
+        compared = names.globals - changed if needs.step and needs.step.is_sweep else set()
         outside = surroundings(self._snapshot, self._texts, present, self._stand_in)
         versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
-        versions["the command line or a global of a module"] = digest(setting_files.pop(checksums.FILE, None))
+        versions[command_line.VERSION] = command_line.version(arguments, is_read=is_read)
 
         sent = {  # runs and deployments store it, so its keys stay
             "target": self.target,
-            "values": pickle.PickleBuffer(files.pop(VALUES_FILE)),
+            "values": files.pop(VALUES_FILE),
             "arrays": arrays,
             "held": [packing.Inside(one) for one in held],
-            "settings": tuple(settings.encrypted(present, current())),
+            "settings": tuple(present),
             "log_level": logs.level(),
+            "globals": start.describe(compared, has_consent=has_consent),
         }
         description: dict[str, object] = {
             "folder": str(self._folder),
             "top": current().project_top,
             "imports": [*map(str, [*own_roots(), *editable_roots(), self._folder])],
             "outlivesProgram": self._outlives_program,
-            "files": environment.files() | named.present().files(has_env=False) | setting_files | files,
+            "files": environment.files() | setting_files | files,
             "variables": dict(named.present().env),
             "leftOut": [*needs.left_out, *map(str, self._folder.glob("*.ipynb"))],
             "preload": list(needs.preload),
             "versions": versions,
             "paths": outside.paths(Path.cwd()) if needs.step else [],
         }
-        return description, put(sent)
+        return description, put(tuple(encryption.encrypt(values.pack(sent, "The code"), current())))
 
     def _versions(self) -> dict[str, str]:
         arguments = {*self._positional, *self._named.values()}

@@ -64,7 +64,7 @@ class CodeReads:
         texts = {path: checksums.text_of(module, path, self.project.folder) for path in paths}
         if texts and all(text and not re.search("<lambda>|<locals>", text) for text in texts.values()):
             self.with_checksums.add(one)
-        return [(one[0], path, checksums.checksum_of_text(text)) for path, text in texts.items() if text]
+        return [(one[0], path, start.checksum_of_text(text)) for path, text in texts.items() if text]
 
     def withhold_arguments(self) -> None:
         """Drops the checksums of the globals that come from the command line."""
@@ -89,7 +89,7 @@ class CodeReads:
         is_covered = self._covers_arguments and self._covers_arguments <= self.with_checksums
         counts = self.is_parsed_by_value or (self.code.reads_arguments and not is_covered)
         if counts and (own := _without_id(arguments, step.retried)):
-            counted["command line"] = checksums.checksum_of_text(repr(own))
+            counted["command line"] = start.checksum_of_text(repr(own))
         reads = [(one, path) for one, paths in self._paths.items() for path in paths] if step.is_sweep else []
         loaded = [(one[0], path, self.project.loaded(one)) for one, path in reads]
         data = [(name, path, module and start.checksums_of(module, path)) for name, path, module in loaded]

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple, NoReturn, TypeVar
 from mobula._errors import MobulaError
 from mobula._protocol.messages import Call, Held
 from mobula._protocol.packing import Inside, Objects
-from mobula._remote import calls, java, options, state
+from mobula._remote import calls, encryption, java, options, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
@@ -109,6 +109,7 @@ class ActorClass(Constant):
         shown = options.for_worker(given, options.shown(given))
         arguments = calls.Arguments(list(args), kwargs, (concurrency, tuple(description)), shown)
         packed, dependencies = arguments.pack(self.__name__)
+        packed = encryption.encrypted(packed, connection) if is_detached else packed
         handle = _ask_for_handle("start", sent, code.held(connection), packed, Objects(dependencies))
         assert handle is not None
         handle._mobula.description = None if own["mayExist"] else description

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from mobula._protocol.connection import Connection
 from mobula._protocol.messages import Held
 from mobula._protocol.packing import Packed
-from mobula._remote import modules, settings
+from mobula._remote import encryption, modules, settings
 from mobula._remote.received_settings import NONE, Settings
 from mobula._remote.values import pack
 from mobula._settings import changes, logs
@@ -97,7 +97,8 @@ class Code:
         if sent and sent.content == content:
             held = sent.held
         else:
-            held = connection.make("code", int(os.urandom(7).hex(), 16), packed)
+            stored = encryption.encrypted(packed, connection) if self._outlives_program else packed
+            held = connection.make("code", int(os.urandom(7).hex(), 16), stored)
         self._sent = _Version(held, content, None if can_change else variables)
         return held
 

@@ -10,7 +10,7 @@ from typing import Any, NoReturn
 from mobula._names import signature_of
 from mobula._protocol import caller
 from mobula._protocol.packing import Objects
-from mobula._remote import actors, calls, key_arguments, options, state
+from mobula._remote import actors, calls, encryption, key_arguments, options, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
@@ -57,6 +57,7 @@ class ActorsByKey(Constant):
         times = {sent: options.nanos(name, given[name]) for name, sent in _TIME_OPTIONS.items() if name in given}
         code = Code(kind, kind.__name__, outlives_program=True)
         packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(kind.__name__)
+        packed = encryption.encrypted(packed, connection) if args or kwargs else packed  # each wake decrypts them
         named = options.send(connection, {**own, **plain, **times}), code.held(connection)
         with connection.waiting():
             if given.get("check_states", True):

@@ -40,6 +40,8 @@ class SentChange(NamedTuple):
 
     def load(self) -> object:
         if self.pickle is None:
+            if self.held and getattr(connection.active, "refusal", None):  # this worker cannot read a ref
+                return stand_ins.stand_in(f"{self.place} is too large for a workflow's function. Use it in a step")
             from mobula._remote.refs import ObjectRef, get  # which imports this module
 
             return get(ObjectRef(self.held[0])) if self.held else MISSING
@@ -68,7 +70,7 @@ class Settings(NamedTuple):
     arguments: list[str] | int | None = None
     """The command line, or only its length if it stays behind. None leaves that of the worker."""
     encrypted: bytes = b""
-    """For lasting work, the pickles of the changes, the variables and the arguments. Those fields are then empty."""
+    """Stored work whose code is not encrypted may have the values of the changes, variables and arguments here."""
 
     def __reduce__(self) -> tuple[Any, ...]:
         return use, (tuple(self),)
@@ -80,18 +82,10 @@ class Settings(NamedTuple):
                 warnings.warn(text, stacklevel=1)
         return self._replace(changes=[one for one in self.changes if not one.held])
 
-    def encrypt(self, cipher: Callable[[bytes], bytes]) -> "Settings":
-        """Settings without any value need no key."""
-        values = [one.pickle for one in self.changes]
-        if not (any(values) or self.variables or (self.arguments and isinstance(self.arguments, list))):
+    def decrypted(self, ask: Callable[..., Any]) -> "Settings":
+        if not self.encrypted:
             return self
-        plain = moved_paths.leaving(pickle.dumps((values, self.variables, self.arguments), 5))
-        changes = [one._replace(pickle=None) for one in self.changes]
-        return self._replace(changes=changes, variables={}, arguments=None, encrypted=cipher(plain))
-
-    def decrypt(self, plain: bytes) -> "Settings":
-        """Takes the decrypted bytes of `encrypted`."""
-        values, variables, arguments = pickle.loads(moved_paths.arriving(memoryview(plain)))
+        values, variables, arguments = pickle.loads(moved_paths.arriving(memoryview(ask("decrypt", self.encrypted))))
         changes = [one._replace(pickle=value) for one, value in zip(self.changes, values, strict=True)]
         return self._replace(changes=changes, variables=variables, arguments=arguments, encrypted=b"")
 
@@ -192,7 +186,7 @@ def use(fields: tuple[Any, ...]) -> Settings:
     wanted = fields if isinstance(fields, Settings) else Settings(*fields)
     if wanted.encrypted:
         assert connection.active is not None
-        wanted = wanted.decrypt(bytes(connection.active.ask("decrypt", wanted.encrypted)))
+        wanted = wanted.decrypted(connection.active.ask)
     before, present = present, wanted
     try:
         _extend_path()

@@ -12,7 +12,7 @@ from typing import Any
 from mobula._names import MAIN
 from mobula._protocol.connection import Connection
 from mobula._protocol.packing import Packed
-from mobula._remote import received_settings
+from mobula._remote import encryption, received_settings, values
 from mobula._remote.received_settings import SentChange, Settings
 from mobula._remote.stored_changes import StoredChange
 from mobula._remote.variable_guard import lacking
@@ -36,18 +36,24 @@ def of(connection: Connection, *, is_stored: bool = False) -> Settings:
     """
     program: ProgramSettings | None = connection.settings
     if is_stored:
-        return encrypted(to_store(connection).for_storage(), connection)
+        return to_store(connection).for_storage()
     return received_settings.present if program is None else program.now()
 
 
 def to_store(connection: Connection) -> Settings:
-    """Has also large values within it, so that they can be encrypted."""
+    """The caller must encrypt them. A large value that they only name is encrypted already."""
     program: ProgramSettings | None = connection.settings
-    return received_settings.present if program is None else program.stored()
+    if program is not None:
+        return program.stored()
+    present = received_settings.present
+    return present._replace(changes=[_encrypted_if_large(one, connection) for one in present.changes])
 
 
-def encrypted(settings: Settings, connection: Connection) -> Settings:
-    return settings.encrypt(lambda plain: bytes(connection.ask("encrypt", plain)))
+def _encrypted_if_large(change: SentChange | StoredChange, connection: Connection) -> SentChange | StoredChange:
+    if isinstance(change, StoredChange) or change.pickle is not None or not change.held:
+        return change
+    plain = values.pack(change.load(), str(change.place))
+    return change._replace(held=[encryption.encrypted(plain, connection).put(connection)])
 
 
 class ProgramSettings:
@@ -84,7 +90,7 @@ class ProgramSettings:
 
     def stored(self) -> Settings:
         found = changes.log.all()
-        return self._with(found, {one: self._pack(one, _MAX_STORED_BYTES) for one in self.allowed(found)})
+        return self._with(found, {one: self._pack(one, is_stored=True) for one in self.allowed(found)})
 
     def allowed(self, found: list[changes.Change]) -> list[changes.Change]:
         """Without consent, only the globals that the sent code names may travel, and the values that hide nothing."""
@@ -124,7 +130,7 @@ class ProgramSettings:
         front = [os.path.abspath(entry) for entry in added if entry in early]
         return [*front, "", *(os.path.abspath(entry) for entry in added if entry not in early)]
 
-    def _pack(self, change: changes.Change, max_inline_bytes: int = _MAX_INLINE_BYTES) -> SentChange | None:
+    def _pack(self, change: changes.Change, *, is_stored: bool = False) -> SentChange | None:
         sent = SentChange(os.urandom(8), change.place, change.epoch, change.is_inside, None, [])
         if change.value is changes.AS_IMPORTED:
             return sent._replace(pickle=b"")
@@ -135,8 +141,9 @@ class ProgramSettings:
         except Exception as error:  # mostly a connection or a lock, which each process makes for itself
             warnings.warn(f"Workers have {change.place} as its module defines it. {error}", stacklevel=1)
             return None
-        if packed.size > max_inline_bytes:
-            return sent._replace(held=[packed.put(self._connection)])
+        if packed.size > (_MAX_STORED_BYTES if is_stored else _MAX_INLINE_BYTES):
+            large = encryption.encrypted(packed, self._connection) if is_stored else packed
+            return sent._replace(held=[large.put(self._connection)])
         return sent._replace(pickle=b"".join(packed.pieces), held=packed.inside)
 
 

@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import Any
 
 from mobula._settings.parts import name_of
+from mobula._settings.start import checksum_of_text
 
 FILE = ".mobula-globals.json"
 
@@ -27,8 +28,6 @@ Expected = tuple[str, tuple[str, ...], str]
 
 _MISSING = ("missing",)
 _MODULES_WITH_EXACT_REPR = ("datetime", "decimal", "fractions", "uuid")
-_CHECKSUM_DIGITS = 4
-"""So short that the checksum does not give away a password."""
 
 
 def part_of(value: Any, path: Sequence[str]) -> Any:
@@ -52,10 +51,6 @@ def text_of(module: types.ModuleType, path: Sequence[str], folder: Path) -> str 
         return _text(part_of(vars(module).get(path[0], _MISSING), path[1:]), str(folder))
     except (TypeError, RecursionError):
         return None
-
-
-def checksum_of_text(text: str) -> str:
-    return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:_CHECKSUM_DIGITS]
 
 
 def _text(value: Any, folder: str) -> str:

@@ -4,17 +4,17 @@ Each trial imports the module anew, so data that the import draws at random woul
 checksums show that. They come from a sample of the numbers in a value, because the data may be large.
 """
 
+import hashlib
 import importlib
 import itertools
 import json
 import os
 import sys
 import types
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any, cast
 
-from mobula._settings import stand_ins
-from mobula._settings.checksums import checksum_of_text, part_of
+from mobula._settings import parts, stand_ins
 from mobula._settings.parts import name_of
 
 FILE = ".mobula-start.json"
@@ -23,15 +23,22 @@ FILE = ".mobula-start.json"
 Read = tuple[str, tuple[str, ...]]
 """A module, and a path that begins with one of its globals."""
 
+Expected = tuple[str, list[str], list[str] | None]
+"""A `Read` with the program's checksums, or with None if they are unknown."""
+
 _MIN_DATA_LENGTH = 10
 """A shorter list of numbers is taken for a setting."""
 _SAMPLE_OF_ARRAY, _SAMPLE_OF_LIST, _MAX_SAMPLE, _MAX_DEPTH = 1000, 32, 100_000, 4
 _REMEDY = "Set a seed, pass the value in with_, or make it in the script that calls mobula.sweep"
 
+
+def checksum_of_text(text: str) -> str:
+    return hashlib.sha256(text.encode(errors="backslashreplace")).hexdigest()[:4]
+
+
 NO_NUMBERS = [checksum_of_text("[]")] * 2
 
-_in_program: list[tuple[str, list[str], list[str] | None]] = []
-"""Each read with its checksums, or with None if the program has not imported the module."""
+_in_program: list[Expected] = []
 
 
 def restore(folder: str) -> None:
@@ -44,10 +51,21 @@ def restore(folder: str) -> None:
             sys.argv[1:] = cast(list[str], stand_ins.for_arguments(*start["withheld"]))
 
 
+def describe(names: Iterable[tuple[str, str]], *, has_consent: bool) -> list[Expected]:
+    """Has no checksums without consent, because a global may come from an argument or a variable that stays behind."""
+    found = [(one, [name], sys.modules.get(one)) for one, name in sorted(names)]
+    sums = [(one, path, checksums_of(module, path) if module else None) for one, path, module in found]
+    return [(one, path, own if has_consent else None) for one, path, own in sums if own != NO_NUMBERS]
+
+
+def expect(described: list[Expected]) -> None:
+    _in_program[:] = described
+
+
 def checksums_of(module: types.ModuleType, path: Sequence[str]) -> list[str]:
     """The checksum of the data in a global, and that of its other numbers, which may differ harmlessly."""
     try:
-        value = part_of(vars(module)[path[0]], path[1:])
+        value = parts.find(module, tuple(path)).value
         is_code = isinstance(value, type | types.ModuleType | types.FunctionType)
         data = list(itertools.islice(_numbers(value, 0, is_data=False), _MAX_SAMPLE))
         others = _numbers(value if data or is_code else getattr(value, "__dict__", value), 0, is_data=True)

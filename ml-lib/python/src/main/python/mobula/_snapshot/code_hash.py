@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 from types import FunctionType
-from typing import Any
+from typing import Any, NamedTuple
 
 from mobula._names import MAIN, has_name, is_local_class
 from mobula._snapshot import Version, reader
@@ -46,6 +46,37 @@ def whole_modules(names: Iterable[str], roots: tuple[Path, ...]) -> dict[str, tu
             found[module] = source.file, source.statements
             used += [other for statement in source.statements for other, _ in source.used_by(statement, _ALL)]
         due += sorted({*used} - {*due, ""})
+    return found
+
+
+class Names(NamedTuple):
+    """The names in some code, and in the definitions of the user's modules that it mentions."""
+
+    words: set[str]
+    globals: set[tuple[str, str]]
+    """Each is a module and a name that it defines."""
+
+
+def names_in(targets: Iterable[str], roots: tuple[Path, ...], words: Iterable[str] = ()) -> Names:
+    """Of a module that is imported as a whole, it follows the names that stand anywhere else in that code."""
+    found, read = Names(set(words), set()), cache(_read.__wrapped__)  # the program may have edited its files
+    due = {(module, name.partition(".")[0]) for module, _, name in (target.partition(":") for target in targets)}
+    seen, whole = set(due), set[str]()
+    while due:
+        module, name = due.pop()
+        source, new = read(module, roots), set[tuple[str, str]]()
+        if name == _ALL:
+            whole.add(module)
+            new.add((module.rpartition(".")[0], _ALL))
+        elif source and (statements := source.defining(name)):
+            found.globals.add((module, name))
+            nodes = (node for statement in statements for node in ast.walk(statement))
+            found.words.update(getattr(node, "attr", getattr(node, "id", "")) for node in nodes)
+            new.update(used for statement in statements for used in source.used_by(statement, name))
+        if not (due or new - seen):
+            new.update((one, word) for one in whole if read(one, roots) for word in found.words)
+        due |= new - seen
+        seen |= new
     return found
 
 

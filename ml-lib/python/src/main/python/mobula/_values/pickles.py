@@ -129,18 +129,27 @@ def _reduce_main(pickler: Any, value: Any) -> Any:
     return inherited(value) if inherited else NotImplemented
 
 
+def parts_in(pieces: list[memoryview]) -> list[memoryview]:
+    """The pickle and the arrays among the result of `Pickle.pieces`."""
+    return [pieces[0][_ALIGNMENT:]] if len(pieces) == 1 else pieces[2::2]
+
+
 def load(view: memoryview) -> Any:
     """The value, whose arrays lie in the view. They are writable if the view is."""
     _, count, _ = _HEAD_OF_ONE_PART.unpack_from(view)
+    if count == 1:
+        return load_parts(view[_ALIGNMENT:], [])
+    at, parts = 8 * (count + 2), []
+    for size in struct.unpack_from(f"<{count}q", view, 16):
+        at += -at % _ALIGNMENT
+        parts.append(view[at : at + size])
+        at += size
+    return load_parts(parts[0], parts[1:])
+
+
+def load_parts(stream: memoryview, arrays: list[memoryview]) -> Any:
     try:
-        if count == 1:
-            return _loads(moved_paths.arriving(view[_ALIGNMENT:]), [])
-        at, parts = 8 * (count + 2), []
-        for size in struct.unpack_from(f"<{count}q", view, 16):
-            at += -at % _ALIGNMENT
-            parts.append(view[at : at + size])
-            at += size
-        return _loads(moved_paths.arriving(parts[0]), parts[1:])
+        return _loads(moved_paths.arriving(stream), arrays)
     except AttributeError as missing:
         if MAIN not in str(missing):  # pickle names the module in no field
             raise

@@ -9,37 +9,31 @@ from typing import Any
 
 from mobula._names import MAIN
 from mobula._protocol import connection, packing
-from mobula._protocol.caller import WorkerConnection
-from mobula._remote import received_settings, variable_guard
-from mobula._settings import logs
+from mobula._protocol.caller import WorkerConnection, ask
+from mobula._remote import encryption, received_settings, variable_guard
+from mobula._settings import logs, start
 from mobula._snapshot import WORK, reader
 from mobula._values import moved_paths
 from mobula._worker import folders, libraries, targets
 
-_settings = received_settings.NONE
 
-
-def receive(program: str, namespace: str, named_variables: list[str], sent: dict[str, Any]) -> bytes:
+def receive(program: str, namespace: str, named_variables: list[str], stored: tuple[Any, ...] | dict[str, Any]) -> None:
     """Loads none of the user's code yet, so that its errors belong to the call that needs it.
 
-    Returns the encrypted settings, if there are any. Java then passes their plain bytes to `use_decrypted`.
+    Args:
+        stored: the fields of an `Encrypted` dict. Work of release 0.5.0 has the plain dict.
     """
-    global _settings
     assert isinstance(connection.active, WorkerConnection)
     connection.active.script = program, namespace
     variable_guard.named.update(named_variables)
+    sent = stored if isinstance(stored, dict) else encryption.load(stored[0], stored[1], stored[2], ask)
     logs.set_level(sent["log_level"])
+    if "globals" in sent:
+        start.expect(sent["globals"])
     sys.argv[1:] = (moved_paths.here(word) if isinstance(word, str) else word for word in sys.argv[1:])
-    _settings = received_settings.Settings(*sent["settings"])
-    if not _settings.encrypted:
-        received_settings.use(_settings)
+    received_settings.use(received_settings.Settings(*sent["settings"]).decrypted(ask))
     reader.offer(Path(str(folders.current)), functools.partial(_load, sent))
     targets.prepared[sent["target"]] = _with_arguments
-    return _settings.encrypted
-
-
-def use_decrypted(plain: bytes) -> None:
-    received_settings.use(_settings.decrypt(bytes(plain)))
 
 
 def _load(sent: dict[str, Any]) -> Any:

@@ -37,8 +37,9 @@ record ActorQuestions(Peer peer, Peer.Scope scope) {
 
     private Map<String, ?> start(Options options, Code code, Inputs inputs) throws IOException, InterruptedException {
         var factory = new RemoteActor.Factory(
-                (options.flag("isDetached") ? peer.program().lasting(scope.session()) : peer.program())
-                        .with(options.variables()),
+                options.flag("isDetached")
+                        ? peer.program().lasting(scope.session(), options.variables())
+                        : peer.program().with(options.variables()),
                 code,
                 options.text("type").orElseThrow(),
                 options.flag("isSaved"),

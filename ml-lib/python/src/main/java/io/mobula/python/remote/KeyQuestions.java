@@ -64,7 +64,7 @@ record KeyQuestions(Peer peer, Peer.Scope scope) {
         var factory = new KeyActor.Factory(
                 scope.session(),
                 UUID.randomUUID().toString(),
-                peer.program().lasting(scope.session()).with(options.variables()),
+                peer.program().lasting(scope.session(), options.variables()),
                 code,
                 options.fields().text("type"),
                 inputs,

@@ -2,6 +2,7 @@ package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.AddedField;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.InstalledPackages;
 import io.mobula.python.project.Launch;
@@ -17,6 +18,7 @@ import io.mobula.python.project.ProjectLayout;
 import io.mobula.python.project.RequirementsCheck;
 import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
+import io.mobula.run.host.CurrentRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ import java.util.Set;
  * @param id keeps the workers of two programs apart
  * @param python the program's minor version, such as 3.12. Pickled code runs in no other
  * @param project a fixed copy of the folder, with its requirements
+ * @param variables those of {@code env_vars}. Lasting work has them as {@link EncryptedVariables}
  * @param followsFiles whether workers on a cluster use the program's present files. A project then gives only packages
  * @param installation as in {@link ProgramSetup#installation}; empty if embedded, or if the requirements name other packages
  */
@@ -70,11 +73,21 @@ public record Program(
                 id, namespace, interpreter, python, folder, Optional.of(files), variables, false, installation);
     }
 
-    /** For a detached actor or for keys. */
-    Program lasting(Mobula session) throws IOException, InterruptedException {
-        if (!followsFiles) return this;
+    /** For a detached actor or for keys, with their own variables. */
+    Program lasting(Mobula session, Map<String, String> more) throws IOException, InterruptedException {
+        Program encrypted = with(more).withEncryptedVariables(session);
+        if (!followsFiles) return encrypted;
         if (live().leavesFirstActor()) LeaveOnNodes.run(session, this);
-        return with(fixedCopy());
+        return encrypted.with(fixedCopy());
+    }
+
+    Program withEncryptedVariables(Mobula session) {
+        return with(EncryptedVariables.encrypt(variables, RunStorage.of(session)));
+    }
+
+    /** Call it in a task, or in the code of a workflow. */
+    public Map<String, String> plainVariables() {
+        return EncryptedVariables.decrypt(variables, CurrentRun::storageOfThread);
     }
 
     private PackedProject fixedCopy() throws IOException, InterruptedException {

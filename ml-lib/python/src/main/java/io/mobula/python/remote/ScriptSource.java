@@ -2,12 +2,14 @@ package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.LiveProgram;
 import io.mobula.python.project.PackedProject;
 import io.mobula.python.project.ProgramPack;
 import io.mobula.python.project.ProjectData;
 import io.mobula.python.project.ProjectSource;
+import io.mobula.python.protocol.Asks;
 import io.mobula.python.values.Fields;
 import io.mobula.python.worker.ProgramSource;
 import io.mobula.python.worker.PythonWorker;
@@ -31,13 +33,19 @@ import java.util.stream.Collectors;
  *
  * @param id keeps the workers of two starts apart, because equal code may hold other actors
  * @param program has a copy of the project as it was at the start
- * @param values the script's globals and the arguments, as {@code mobula._libraries.script} has pickled them
- * @param versions a digest of each part that the code reaches, by its name in messages
+ * @param values the script's globals and the arguments, as {@code mobula._libraries.script} has pickled and encrypted them
+ * @param versions a digest of each part that the code reaches, by its name in messages. A variable of
+ *     {@code env_vars} has its encrypted value
  * @param namedPaths the files and folders that those parts name
  */
 public record ScriptSource(
         String id, Program program, ObjectRef<Pickled> values, Map<String, String> versions, List<String> namedPaths)
         implements ProjectSource, ProgramSource, CapturedFiles, CacheIdentity {
+
+    /** As in {@code mobula._libraries.command_line}. */
+    private static final String COMMAND_LINE = "the command line or a global of a module";
+
+    private static final String UNREAD = "6c09635decb8153d3c12e3782a69fd2e";
 
     /** Packs the project anew, because the program may have written or edited files since it has connected. */
     static ScriptSource of(Mobula session, Program starter, Fields given, ObjectRef<Pickled> values)
@@ -50,14 +58,14 @@ public record ScriptSource(
                 .withPreload(given.texts("preload"));
         if (program.followsFiles() && given.flag("outlivesProgram")) LeaveOnNodes.run(session, program);
         var versions = new TreeMap<>(given.mapOf("versions", String.class));
-        program.variables().forEach((name, value) -> {
+        Program stored = program.with(project).withEncryptedVariables(session);
+        stored.variables().forEach((name, value) -> {
             // An embedded program sets it to its own module path, which changes with its working folder.
             if (!name.equals("PYTHONPATH")) versions.put("the variable " + name, value);
         });
         if (program.installation().isEmpty())
             project.environment().lock().ifPresent(lock -> versions.put("the lock of the Python packages", lock));
-        return new ScriptSource(
-                UUID.randomUUID().toString(), program.with(project), values, versions, given.texts("paths"));
+        return new ScriptSource(UUID.randomUUID().toString(), stored, values, versions, given.texts("paths"));
     }
 
     /** A worker names the top of the folder in which it works. */
@@ -94,17 +102,17 @@ public record ScriptSource(
     }
 
     @Override
-    public void setUp(PythonWorker worker) throws InterruptedException {
-        byte[] encrypted = worker.call(
-                byte[].class,
+    public void setUp(PythonWorker worker) throws Exception {
+        Asks decrypt = (_, asked) ->
+                CurrentRun.storageOfThread().decrypt(asked.getFirst().as(byte[].class));
+        worker.call(
+                decrypt,
+                Void.class,
                 "mobula._worker.script:receive",
                 program.id(),
                 program.namespace(),
                 List.copyOf(program.variables().keySet()),
                 values.get());
-        if (encrypted.length == 0) return;
-        byte[] plain = CurrentRun.storageOfThread().decrypt(encrypted);
-        worker.call(Void.class, "mobula._worker.script:use_decrypted", (Object) plain);
     }
 
     @Override
@@ -124,7 +132,17 @@ public record ScriptSource(
 
     @Override
     public Map<String, String> fileVersions(Mobula mobula) {
-        return versions;
+        Map<String, String> plain = EncryptedVariables.decrypt(versions, () -> RunStorage.of(mobula));
+        plain.remove(COMMAND_LINE, UNREAD);
+        return plain;
+    }
+
+    /** Saved work may have checksums of globals under the name of the command line. They have their own versions. */
+    @Override
+    public Optional<Map<String, String>> earlierFileVersions() {
+        var earlier = new TreeMap<>(versions);
+        earlier.replace(COMMAND_LINE, "empty", UNREAD);
+        return Optional.of(earlier);
     }
 
     @Override

@@ -10,7 +10,7 @@ public interface ProgramSource extends WorkerSource {
     Object sharingKey();
 
     /** Prepares a new worker for the program's code. */
-    void setUp(PythonWorker worker) throws InterruptedException;
+    void setUp(PythonWorker worker) throws Exception;
 
     /** The program to which the tasks and actors of such a worker belong. */
     Program program();

@@ -37,7 +37,7 @@ final class WorkerStart {
     static WorkerProcess start(WorkerSource source, Map<String, String> variables, boolean getsSecrets, Move move)
             throws InterruptedException {
         var all = new HashMap<>(Gpus.current().environment());
-        if (source instanceof ProgramSource own) all.putAll(own.program().variables());
+        if (source instanceof ProgramSource own) all.putAll(own.program().plainVariables());
         all.putAll(variables);
         all.forEach(ProcessVariables::checkPlain);
         var ofParent = new HashMap<>(all);
