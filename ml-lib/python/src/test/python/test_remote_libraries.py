@@ -4,6 +4,7 @@ import functools
 import gc
 import os
 import shutil
+import sys
 import threading
 from pathlib import Path
 from urllib.error import HTTPError
@@ -103,6 +104,32 @@ def test_a_change_of_what_the_trials_reach_stops_the_sweep(folder):
     with pytest.raises(mobula.MobulaError, match="the argument base"):
         score(2)
     assert score(2, if_changed="repeat") == 11
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux tells which files are read")
+def test_a_folder_that_changes_during_the_sweep_counts_unless_the_trials_only_write_there(folder):
+    rows, scores = folder / "rows", folder / "scores"
+    for place in rows, scores:
+        place.mkdir()
+        (place / "old.txt").write_text("1")
+        os.utime(place / "old.txt", (1, 1))
+
+    def write(place):
+        (place / "new.txt").write_text("2")
+        os.utime(place / "new.txt", (2, 2))
+
+    def saving(_):
+        write(scores)
+        return {"score": 1}
+
+    def edited(_):
+        score = int(Path("rows/old.txt").read_text())
+        write(rows)  # stands for an editor
+        return {"score": score}
+
+    assert once("saving", saving).best.value == once("saving", saving).best.value == once("edited", edited).best.value
+    with pytest.raises(mobula.MobulaError, match="rows has changed"):
+        once("edited", edited)
 
 
 def test_the_results_are_those_of_optuna_itself():

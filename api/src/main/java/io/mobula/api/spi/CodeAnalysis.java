@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 
 /**
  * Follows the code of a body through the class files of its program. The module {@code mobula-bytecode} implements it.
- * Callers use {@link CodeHash}, {@link FileUse}, {@link SetUse}, {@link StaticState} and {@link UsedCode}.
+ * Callers use {@link CodeHash}, {@link SetUse}, {@link StaticState} and {@link UsedCode}.
  *
  * <p>Thread safety: any thread.
  */
@@ -28,8 +28,6 @@ public interface CodeAnalysis {
 
     /** See {@link CodeHash#textsOf}. */
     List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses);
-
-    FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses);
 
     SetUse setUse(Class<?> owner, BodyCode code);
 

@@ -4,7 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.AddedField;
-import io.mobula.run.reads.JavaTexts;
+import io.mobula.run.reads.WorkTexts;
 import io.mobula.train.checkpoint.CheckpointFormat;
 import io.mobula.train.checkpoint.Checkpoints;
 import io.mobula.train.collective.Endpoint;
@@ -37,7 +37,7 @@ record Assignment(
         Limits limits,
         ActorHandle<Mailbox> mailbox,
         Resources resources,
-        @AddedField Optional<JavaTexts> watched) {
+        @AddedField Optional<WorkTexts> watched) {
 
     Assignment(
             RankLayout layout,

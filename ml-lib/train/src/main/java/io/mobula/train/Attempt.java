@@ -11,8 +11,8 @@ import io.mobula.api.error.PlacementException;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.run.host.StepRelay;
-import io.mobula.run.reads.JavaTexts;
 import io.mobula.run.reads.SeenFiles;
+import io.mobula.run.reads.WorkTexts;
 import io.mobula.train.WorkerActor.RankPosition;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Token;
@@ -176,7 +176,7 @@ final class Attempt<R extends @Nullable Object> {
         }
     }
 
-    void runLoops(RunCheckpoints.Saved from, TrainLoop<? extends R> loop, Optional<JavaTexts> watched) {
+    void runLoops(RunCheckpoints.Saved from, TrainLoop<? extends R> loop, Optional<WorkTexts> watched) {
         List<Endpoint> all = List.copyOf(endpoints.values());
         var layout = new RankLayout(
                 run,

@@ -12,8 +12,8 @@ import io.mobula.run.RunLease;
 import io.mobula.run.RunRecorder;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.progress.PlainValues;
-import io.mobula.run.reads.JavaTexts;
 import io.mobula.run.reads.SeenFiles;
+import io.mobula.run.reads.WorkTexts;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.core.Failure;
 import io.mobula.train.core.TrainEffect;
@@ -84,7 +84,7 @@ final class TrainRun<R extends @Nullable Object> {
     /** Saves the files that the ranks have used. Empty if the run cannot be resumed. */
     private final Optional<Consumer<SeenFiles>> fingerprint;
 
-    private final Optional<JavaTexts> watched;
+    private final Optional<WorkTexts> watched;
     private final TrainRecording recording;
     private volatile boolean cancelled;
 

@@ -2,7 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.AddedField;
-import io.mobula.run.reads.JavaTexts;
+import io.mobula.run.reads.WorkTexts;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.state.Checkpoint;
 import java.util.Optional;
@@ -28,7 +28,7 @@ record Assignment(
         TrialCheckpoint checkpoint,
         @AddedField int furtherThreads,
         @AddedField Optional<TrialGroup> group,
-        @AddedField Optional<JavaTexts> watched) {
+        @AddedField Optional<WorkTexts> watched) {
     Assignment(String id, int trial, int repeat, int run, int attempt, TrialCheckpoint checkpoint) {
         this(id, trial, repeat, run, attempt, checkpoint, 0, Optional.empty());
     }
@@ -58,7 +58,7 @@ record Assignment(
                                 from.get().iteration(), from.get().value()));
     }
 
-    Assignment reserving(Resources resources, Optional<TrialGroup> workers, Optional<JavaTexts> texts) {
+    Assignment reserving(Resources resources, Optional<TrialGroup> workers, Optional<WorkTexts> texts) {
         int further = Math.max(0, (int) resources.amount(Resources.CPU) - 1);
         return new Assignment(id, trial, repeat, run, attempt, checkpoint, further, workers, texts);
     }

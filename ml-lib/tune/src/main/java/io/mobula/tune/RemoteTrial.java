@@ -108,7 +108,12 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
         watch = assignment.watched().map(texts -> new WorkWatch(texts, config, this::sendSeen));
         try (Closeable _ = this::keepFolder;
                 Closeable _ = this::endWatch) {
-            run(trainable, config);
+            if (watch.isEmpty()) run(trainable, config);
+            else
+                watch.get().call(() -> {
+                    run(trainable, config);
+                    return true;
+                });
         }
     }
 

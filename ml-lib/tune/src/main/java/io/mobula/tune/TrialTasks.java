@@ -17,7 +17,7 @@ import io.mobula.api.error.TaskLostException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.RetryRule;
 import io.mobula.run.host.StepRelay;
-import io.mobula.run.reads.JavaTexts;
+import io.mobula.run.reads.WorkTexts;
 import io.mobula.tune.core.Event.Failure;
 import io.mobula.tune.exec.CheckpointIgnored;
 import io.mobula.tune.exec.TaskFailure;
@@ -48,7 +48,7 @@ final class TrialTasks<C, M> {
     private final Retry retry;
     private final Resources resources;
     private final Optional<TrialGroup> group;
-    private final Optional<JavaTexts> watched;
+    private final Optional<WorkTexts> watched;
 
     /** @param placement says on which nodes the tasks may run */
     TrialTasks(SweepSetup<C, M> setup, ActorHandle<ReportInbox> inbox, TaskBuilder placement) {

@@ -110,7 +110,7 @@ class SavedSweepProcessIT {
     })
     @EnabledOnOs(value = OS.LINUX, disabledReason = "env cannot restore signals elsewhere")
     void survivesItsProgram(String kind, String signal, int repeated, String lastOutput) throws Exception {
-        Trace trace = Trace.in(folder);
+        Trace trace = Trace.in(Files.createDirectory(folder.resolve("notes")));
         boolean embedded = kind.equals("embedded") || kind.equals("adaptive");
         ConnectOptions options = embedded ? ConnectOptions.embedded().withDirectory(folder) : cluster.options();
         var command = new ProcessBuilder(
@@ -122,7 +122,7 @@ class SavedSweepProcessIT {
                 System.getProperty("java.class.path"),
                 Program.class.getName(),
                 kind,
-                folder.toString());
+                trace.folder());
         command.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));
         command.environment()
                 .put("MOBULA_DIR", options.directory().orElseThrow().toString());

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files that count for a saved sweep. */
 class SweepFilesTest {
@@ -76,15 +78,13 @@ class SweepFilesTest {
     }
 
     @Test
-    void aFileThatTheCodeNamesCountsUnlessTheCodeWritesIt() throws IOException {
+    @EnabledOnOs(OS.LINUX)
+    void aFileThatTheCodeNamesCountsUnlessTheTrialsOnlyWriteIt() throws IOException {
         Files.createDirectories(NAMED);
         Path data = Files.writeString(NAMED.resolve("data"), "1");
         Files.writeString(NAMED.resolve("log"), "earlier");
-        Files.writeString(NAMED.resolve("count"), "|");
         Trainable<Config, Epoch> code = (_, trial) -> {
             Files.writeString(NAMED.resolve("log"), trial.id(), StandardOpenOption.APPEND);
-            Path count = NAMED.resolve("count");
-            Files.writeString(count, Files.readString(count) + "|");
             trial.report(new Epoch(0, Double.parseDouble(Files.readString(NAMED.resolve("data")))));
         };
         grid(1).resume().fit(mobula, "s", code);
@@ -97,6 +97,7 @@ class SweepFilesTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void aLogThatTrialsWriteAfterTheirLastReportIsNoInput() throws IOException {
         Files.writeString(Files.createDirectories(NAMED).resolve("late.log"), "earlier");
         Trainable<Config, Epoch> code = (_, trial) -> {
@@ -110,15 +111,14 @@ class SweepFilesTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void filesThatOnlySomeTrialsWriteAreNoInputs() throws IOException {
         Path models = Files.createDirectories(NAMED.resolve("models"));
         Files.writeString(models.resolve("model-3.bin"), "earlier");
         Files.writeString(NAMED.resolve("warnings.log"), "earlier");
-        Files.writeString(NAMED.resolve("best.txt"), "2");
         Trainable<Config, Epoch> code = (config, trial) -> {
             trial.report(new Epoch(0, config.width()));
-            if (config.width() <= Integer.parseInt(Files.readString(NAMED.resolve("best.txt")))) return;
-            Files.writeString(NAMED.resolve("best.txt"), String.valueOf(config.width()));
+            if (config.width() <= 2) return;
             Files.writeString(NAMED.resolve("warnings.log"), "wide", StandardOpenOption.APPEND);
             Files.writeString(NAMED.resolve("models").resolve("model-" + config.width() + ".bin"), "new");
         };
@@ -139,8 +139,13 @@ class SweepFilesTest {
         };
         grid(1).resume().fit(mobula, "s", code);
         Files.writeString(parts.resolve("summary.csv"), "22");
-        Files.writeString(parts.resolve("report-" + System.nanoTime() + ".csv"), "22");
+        Files.writeString(parts.resolve("report.txt"), "22");
         assertEquals(List.of(), changes(code));
+
+        Path further = Files.writeString(parts.resolve("part-2.csv"), "2");
+        List<String> withFurther = changes(code);
+        Files.delete(further);
+        assertEquals(List.of("trial-00: the folder " + parts + " has other files"), withFurther);
         Files.writeString(data, "22");
         assertEquals(List.of("trial-00: the file " + data + " has changed"), changes(code));
     }
@@ -282,7 +287,40 @@ class SweepFilesTest {
         assertTrue(refusal(grid(1, 2), code).contains("the folder " + data + " has changed"));
     }
 
+    /** The only trial plays the editor, so no trial has ended before the edit. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rows.csv", "further.csv"})
+    void anEditOfACapturedFolderWhileTheSweepRunsIsAChange(String edited) throws IOException {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        Files.setLastModifiedTime(Files.writeString(data.resolve("rows.csv"), "1"), FileTime.fromMillis(1));
+        Trainable<Config, Epoch> code = (_, trial) -> {
+            double value = Double.parseDouble(Files.readString(data.resolve("rows.csv")));
+            Files.setLastModifiedTime(Files.writeString(data.resolve(edited), "22"), FileTime.fromMillis(2));
+            trial.report(new Epoch(0, value));
+        };
+        grid(1).resume().fit(mobula, "s", code);
+
+        assertEquals(List.of("trial-00: the folder " + data + " has changed"), changes(code));
+    }
+
     @Test
+    void aFolderThatTheCodeListsCountsAsAWhole() throws IOException {
+        Path rows = Files.writeString(
+                Files.createDirectories(NAMED.resolve("listed")).resolve("a.row"), "1");
+        Trainable<Config, Epoch> code = (_, trial) -> {
+            try (var files = Files.list(NAMED.resolve("listed"))) {
+                trial.report(new Epoch(0, (double) files.count()));
+            }
+        };
+        grid(1).resume().fit(mobula, "s", code);
+        Files.setLastModifiedTime(
+                Files.writeString(rows, "22"), FileTime.fromMillis(System.currentTimeMillis() + 60_000));
+
+        assertEquals(List.of("trial-00: the folder " + rows.getParent() + " has changed"), changes(code));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
     void aFolderToWhichTheTrialsWriteDoesNotCount() throws IOException {
         Path results = Files.createDirectory(folder.resolve("results"));
         Files.setLastModifiedTime(Files.writeString(results.resolve("old.bin"), "0"), FileTime.fromMillis(0));

@@ -50,7 +50,7 @@ final class BodyPaths {
         Set<Class<?>> classes = held.map(ValueDigest::classes).orElse(Set.of());
         texts.addCode(body, owner, classes);
         held.ifPresent(digest -> digest.lambdas().forEach(inner -> texts.addCode(inner, owner, classes)));
-        reads.nameInJava(new JavaPaths(texts.build()), _ -> false);
+        reads.nameInJava(new JavaPaths(texts.build(), _ -> true), _ -> false);
     }
 
     static void noteResult(@Nullable Object result, ReadTracker reads) {

@@ -144,6 +144,22 @@ class JavaFilesTest {
     }
 
     @Test
+    void aFileThatAppearsInANamedFolderIsAChange() throws IOException {
+        Files.deleteIfExists(FOLDER.resolve("extra.conf"));
+        Files.writeString(FOLDER.resolve("base.txt"), "");
+        Workflow<Void, String> workflow = Workflow.durable(
+                "w",
+                (w, _) -> w.task("test").cache(DAY).run(() -> {
+                    Path extra = FOLDER.resolve("extra.conf");
+                    return Files.readString(FOLDER.resolve("base.txt"))
+                            + (Files.exists(extra) ? Files.readString(extra) : "none");
+                }));
+        assertEquals("none", Workflows.on(mobula).start(workflow, null).result());
+        Files.writeString(FOLDER.resolve("extra.conf"), "some");
+        assertEquals("some", Workflows.on(mobula).start(workflow, null).result());
+    }
+
+    @Test
     void aLogThatOtherStepsContinueRepeatsNothing() throws IOException {
         Files.writeString(FOLDER.resolve("steps.log"), "earlier");
         assertDependsOn(

@@ -2,7 +2,6 @@ package io.mobula.bytecode;
 
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeAnalysis;
-import io.mobula.api.spi.FileUse;
 import io.mobula.api.spi.SetUse;
 import io.mobula.api.spi.UsedCode;
 import java.util.Collection;
@@ -39,11 +38,6 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     @Override
     public List<String> texts(Class<?> owner, BodyCode code, List<String> objectClasses) {
         return ReachedCode.texts(owner, code, objectClasses);
-    }
-
-    @Override
-    public FileUse fileUse(Class<?> owner, BodyCode code, List<String> objectClasses) {
-        return FileUseFinder.read(owner, code, objectClasses);
     }
 
     @Override

@@ -45,11 +45,9 @@ final class Instructions {
     private final Map<Label, Integer> labels = new HashMap<>();
     private final List<ExceptionCatch> handlers = new ArrayList<>();
 
-    private final MethodModel method;
     private final int parameterSlots;
 
     Instructions(MethodModel method) {
-        this.method = method;
         parameterSlots = StackEffect.parameterSlots(method.methodTypeSymbol())
                 + (method.flags().has(AccessFlag.STATIC) ? 0 : 1);
         for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
@@ -67,10 +65,6 @@ final class Instructions {
                     && readers(store.slot(), i + 2).isEmpty()
                     && !isJumpedTo(i + 1)) removePair(i);
         }
-    }
-
-    MethodModel method() {
-        return method;
     }
 
     Instruction at(int index) {
@@ -143,18 +137,6 @@ final class Instructions {
         for (int from = 0; from < all.size(); from = statements.getLast().to)
             statements.add(new Range(from, Math.min(all.size(), joinedToNext.nextClearBit(from) + 1)));
         return statements;
-    }
-
-    /** For each instruction, the number of slots on the operand stack after it. */
-    int[] depths() {
-        var depthAt = new HashMap<Integer, Integer>();
-        for (ExceptionCatch handler : handlers) depthAt.put(index(handler.handler()), 1);
-        int[] depths = new int[all.size()];
-        for (int i = 0; i < depths.length; i++) {
-            depths[i] = depthAt.getOrDefault(i, i == 0 ? 0 : depths[i - 1]) + StackEffect.of(all.get(i));
-            for (Label label : targets(all.get(i))) depthAt.put(index(label), depths[i]);
-        }
-        return depths;
     }
 
     private void removePair(int first) {

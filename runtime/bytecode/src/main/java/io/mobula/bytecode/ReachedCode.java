@@ -70,9 +70,6 @@ final class ReachedCode {
 
     /** Is told what the hash covers, and may add to it. */
     interface Observer {
-        /** The hash covers this part of a method. */
-        default void entered(Instructions code, Range range) {}
-
         /** @param jumpTargets the indexes of the instructions that a jump leads to */
         default void hashed(List<Instruction> code, Set<Integer> jumpTargets) {}
 
@@ -171,7 +168,6 @@ final class ReachedCode {
     }
 
     void code(Instructions code, Range range) {
-        observer.entered(code, range);
         add(range.to() - range.from());
         int next = range.from();
         var jumpTargets = new HashSet<Integer>();

@@ -6,7 +6,6 @@
  *   <li>{@link io.mobula.bytecode.UsedCodeFinder}: may a cached result be used again?
  *   <li>{@link io.mobula.bytecode.StaticUseFinder}: does the body use a static field that differs between processes?
  *   <li>{@link io.mobula.bytecode.SetUseFinder}: may the order of a set or a map matter to it?
- *   <li>{@link io.mobula.bytecode.FileUseFinder}: which files does its code name?
  *   <li>{@link io.mobula.bytecode.ActorCode}: has the class of a running actor changed?
  * </ul>
  *

@@ -6,6 +6,7 @@ import io.mobula.api.spi.IgnoreRules;
 import io.mobula.python.project.ProjectData;
 import io.mobula.python.project.SharedData;
 import io.mobula.python.project.WorkerSource;
+import io.mobula.run.reads.WorkWatch;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ final class TrialFolder implements AutoCloseable {
         shared = SharedData.lend(data, path);
         try {
             atStart = survey();
+            WorkWatch.find().ifPresent(watch -> watch.useCopy(data.source(), path));
         } catch (IOException | RuntimeException failure) {
             close();
             throw failure;

@@ -33,6 +33,11 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
         return at(root, MAX_NAMED_ENTRIES, true);
     }
 
+    /** Like {@link #named}, with a lower limit. */
+    static Optional<FileTree> named(Path root, int maxEntries) throws IOException {
+        return at(root, maxEntries, true);
+    }
+
     /** Empty above the limit. */
     static Optional<FileTree> declared(Path root) throws IOException {
         return at(root, MAX_DECLARED_ENTRIES, false);

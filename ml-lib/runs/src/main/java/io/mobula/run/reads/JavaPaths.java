@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 public final class JavaPaths {
 
     private static final int MAX_FOLDERS = 20;
+    private static final int MAX_AWAITED = 200;
     private static final int MAX_SETTINGS_BYTES = 20_000;
 
     /** The computed parts of a concatenation, a format or a pattern. */
@@ -41,17 +43,23 @@ public final class JavaPaths {
     private final JavaTexts texts;
     private final Set<Path> likely = new LinkedHashSet<>();
     private final Set<Path> possible = new LinkedHashSet<>();
-    private final Set<Path> missing = new LinkedHashSet<>();
+    /** The folders of values that may be the beginnings of computed names, such as {@code data/part-}. */
+    private final Set<Path> aroundValues = new LinkedHashSet<>();
+
+    private final Set<Path> awaited = new LinkedHashSet<>();
+    private final List<String> inSettings = new ArrayList<>();
     private final Set<String> pieces = new LinkedHashSet<>();
     /** The words of the texts that name no file as a whole. */
     private final Set<String> words = new HashSet<>();
     /** The suffixes of the files that texts name as a whole. */
     private final Set<String> namedTypes = new HashSet<>();
 
-    public JavaPaths(JavaTexts texts) {
+    /** @param mayOpen chooses the files of settings to search. To other work, a searched file looks like an input */
+    public JavaPaths(JavaTexts texts, Predicate<Path> mayOpen) {
         this.texts = texts;
         for (String text : texts.inCode()) {
             add(text);
+            if (text.startsWith("/") || PathTexts.isFileName(text)) await(new File(text));
             Stream.of(System.getProperty(text), System.getenv(text))
                     .filter(Objects::nonNull)
                     .filter(JavaTexts::mayBePartOfPath)
@@ -59,47 +67,61 @@ public final class JavaPaths {
         }
         for (String text : texts.inValues()) {
             add(text);
-            // It may be the beginning of computed names, such as data/part-.
             var file = new File(text);
             if (!PathTexts.isFileName(text) && !file.exists() && file.getParent() != null)
                 addFolder(file.getParentFile());
         }
-        for (String text : texts.written())
-            if (!new File(text).exists()) PathTexts.parse(text).ifPresent(missing::add);
         join();
         for (Path path : List.copyOf(likely))
-            // Other trials would see that an output is opened here, and take it for an input.
-            if (SETTINGS.contains(FileTree.type(path))
-                    && !JavaTexts.paths(texts.written()).contains(path)) addSettings(path.toFile());
+            if (SETTINGS.contains(FileTree.type(path)) && mayOpen.test(path)) addSettings(path.toFile());
         // The rules for values hold for their absolute paths.
         likely.removeIf(path -> path.isAbsolute() && texts.inValues().contains(path.toString()));
     }
 
-    /** The paths that the code passes to methods which read. They need not exist. */
-    Set<Path> read() {
-        return JavaTexts.paths(texts.read());
-    }
-
-    Set<Path> updated() {
-        return texts.updated();
-    }
-
-    /** The existing files that a text names, and the folders whose paths have a slash or go to a library. */
+    /** The existing files that a text names, and the folders whose paths have a slash. */
     Set<Path> likely() {
         return likely;
     }
 
     /** The folders whose names are plain words, or that lead to a named folder. */
     Set<Path> possible() {
-        return possible;
+        var all = new LinkedHashSet<>(possible);
+        all.addAll(aroundValues);
+        return all;
     }
 
-    /** The whole paths in the code that do not exist. The code may test for such a file. */
+    /**
+     * The paths that count as a whole for a sweep or a training run.
+     *
+     * @param seesReads whether its tasks can tell which files they open in a folder that has other named paths
+     */
+    public List<Path> whole(boolean seesReads) {
+        List<Path> all = Stream.concat(likely.stream(), possible.stream())
+                .filter(PathTexts::mayBeData)
+                .distinct()
+                .toList();
+        return all.stream()
+                .filter(path ->
+                        !seesReads || all.stream().noneMatch(inner -> !inner.equals(path) && inner.startsWith(path)))
+                .toList();
+    }
+
+    /** The paths that the same texts name now, and have not named before. */
+    List<Path> created() {
+        var now = new JavaPaths(texts, _ -> false);
+        return Stream.concat(now.likely.stream(), now.possible.stream())
+                .filter(path -> !likely.contains(path) && !possible.contains(path))
+                .toList();
+    }
+
+    /** The texts in the searched files of settings that may be paths. */
+    public List<String> inSettings() {
+        return inSettings;
+    }
+
+    /** The named files that do not exist. The code may test for such a file. */
     Set<Path> awaited() {
-        return JavaTexts.paths(texts.inCode().stream()
-                .filter(text -> text.startsWith("/") || (text.contains("/") && PathTexts.isFileName(text)))
-                .filter(text -> !text.contains(" ") && !COMPUTED.matcher(text).find() && !new File(text).exists())
-                .toList());
+        return awaited;
     }
 
     /** The texts of the code that may be addresses of databases or services. */
@@ -107,11 +129,6 @@ public final class JavaPaths {
         return texts.inCode().stream()
                 .filter(text -> text.contains("://") || text.startsWith("jdbc:"))
                 .toList();
-    }
-
-    /** The paths that the code may create. */
-    Set<Path> missing() {
-        return missing;
     }
 
     /** Whether a text may be a part of the file's name. */
@@ -137,11 +154,20 @@ public final class JavaPaths {
         if (file.isFile()) namedTypes.add(PathTexts.type(file.getName()));
         else words.addAll(List.of(NO_WORD.split(text, 0)));
         if (ONLY_DOTS.matcher(file.getPath()).matches() || !file.exists() || OF_THE_BUILD.contains(text)) return;
-        name(file, file.isFile() || text.contains("/") || texts.written().contains(text) ? likely : possible);
+        name(file, file.isFile() || text.contains("/") ? likely : possible);
     }
 
     private void addFolder(File folder) {
-        if (!ONLY_DOTS.matcher(folder.getPath()).matches() && folder.isDirectory()) name(folder, possible);
+        if (!ONLY_DOTS.matcher(folder.getPath()).matches() && folder.isDirectory()) name(folder, aroundValues);
+    }
+
+    private void await(File file) {
+        String text = file.getPath();
+        if (awaited.size() < MAX_AWAITED
+                && !text.contains(" ")
+                && !COMPUTED.matcher(text).find()
+                && !file.exists())
+            PathTexts.parse(text).filter(PathTexts::mayBeData).ifPresent(awaited::add);
     }
 
     /** Names what exists of each folder with each text. */
@@ -157,6 +183,7 @@ public final class JavaPaths {
         for (int i = 0; i < Math.min(folders.size(), MAX_FOLDERS); i++)
             for (String piece : names) {
                 var inner = new File(folders.get(i), piece);
+                if (PathTexts.isFileName(piece) && texts.inCode().contains(piece)) await(inner);
                 if (piece.startsWith("..") || !inner.exists()) continue;
                 name(inner, likely);
                 if (!inner.isDirectory()) continue;
@@ -169,7 +196,10 @@ public final class JavaPaths {
         if (!file.isFile() || file.length() > MAX_SETTINGS_BYTES || ProgramFiles.isPlaceholder(file.toPath())) return;
         try {
             for (String text : NO_PATH.split(new String(Files.readAllBytes(file.toPath()), UTF_8), 0))
-                if (JavaTexts.mayBePartOfPath(text) && (text.contains("/") || PathTexts.isFileName(text))) add(text);
+                if (JavaTexts.mayBePartOfPath(text) && (text.contains("/") || PathTexts.isFileName(text))) {
+                    inSettings.add(text);
+                    add(text);
+                }
         } catch (IOException unreadable) {
             namedTypes.clear(); // it may name any file
         }

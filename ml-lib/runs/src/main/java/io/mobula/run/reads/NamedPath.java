@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +34,10 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
     enum Counts {
         /** For the folder of a named script. */
         OPENED_CODE,
-        /** For a path that the work may never use. */
+        /** For a path in the texts of long work. */
         OPENED_FILES,
+        /** For a folder that a step may never use. */
+        IF_USED,
         ALL
     }
 
@@ -92,13 +95,16 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
      * The reads, which still lack their digests.
      *
      * @param countsNewFiles whether a further file in the folder is a change
+     * @param isNamed says whether the work names a file itself, and so needs no listing to find it
      */
-    StepReads end(boolean countsNewFiles) throws IOException {
+    StepReads end(boolean countsNewFiles, Predicate<Path> isNamed) throws IOException {
         Optional<Set<Path>> opened = watch.flatMap(ReadWatch::opened).map(NamedPath::withSources);
         FileTree after = FileTree.named(path).orElse(null);
         if (after == null) return new StepReads(List.of(written(path)), ReadTracker.tooLarge(path));
         if (before.isFolder() && after.isFolder())
-            return counts == Counts.OPENED_FILES ? ofOpened(after, opened) : ofFolder(after, opened, countsNewFiles);
+            return counts == Counts.OPENED_FILES
+                    ? ofOpened(after, opened, isNamed)
+                    : ofFolder(after, opened, countsNewFiles);
         if (before.hasSameFiles(after)) {
             boolean isInput = counts != Counts.OPENED_FILES
                     || (Files.exists(path) && opened.orElse(Set.of()).contains(path.toRealPath()));
@@ -150,12 +156,20 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
                 .toList();
     }
 
-    private StepReads ofOpened(FileTree after, Optional<Set<Path>> opened) {
-        Stream<Read> inputs = after.files().keySet().stream()
+    private StepReads ofOpened(FileTree after, Optional<Set<Path>> opened, Predicate<Path> isNamed) {
+        List<Path> inputs = after.files().keySet().stream()
                 .filter(file -> isUnchanged(file, after)
                         && (opened.orElse(Set.of()).contains(file) || Files.isSymbolicLink(file)))
-                .map(file -> read(Kind.CONTENTS, file.toString()));
-        return new StepReads(Stream.concat(inputs, outputs(after).stream()).toList(), lost(opened));
+                .toList();
+        var reads = new ArrayList<>(outputs(after));
+        for (Path file : inputs) reads.add(read(Kind.CONTENTS, file.toString()));
+        List<String> types = types(inputs.stream().filter(isNamed.negate()));
+        if (!types.isEmpty()) reads.add(ofTypes(Kind.NAMES, path, types));
+        return new StepReads(reads, lost(opened));
+    }
+
+    private static List<String> types(Stream<Path> files) {
+        return files.map(FileTree::type).distinct().sorted().toList();
     }
 
     private List<String> lost(Optional<Set<Path>> opened) {
@@ -177,8 +191,7 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         if (isOfScript) return new StepReads(reads, List.of());
         var unseen = new ArrayList<String>();
         if (!inputs.isEmpty()) {
-            List<String> types =
-                    inputs.stream().map(FileTree::type).distinct().sorted().toList();
+            List<String> types = types(inputs.stream());
             boolean isListed = opened.map(all -> after.folders().stream().anyMatch(all::contains))
                     .orElse(true);
             boolean countsAll = isListed && before.hasSameFiles(after);
@@ -193,7 +206,8 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
                     .ifPresent(file -> reads.add(edited(file)));
         } else if (before.hasSameFiles(after)) {
             boolean isUsed = opened.map(all -> !all.isEmpty()).orElse(true);
-            reads.add(read(isUsed ? Kind.CONTENTS : Kind.UNOPENED, path.toString()));
+            if (isUsed || counts == Counts.ALL)
+                reads.add(read(isUsed ? Kind.CONTENTS : Kind.UNOPENED, path.toString()));
         }
         reads.addAll(outputs(after));
         return new StepReads(reads, unseen);

@@ -81,8 +81,8 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
 
     /** A step may count the files of the steps beside it, which only costs a needless run. */
     private boolean mayBeReadByWork(Path file) {
-        if (paths.mentions(file)) return true;
-        return !FileTree.type(file).equals(".") && (!isLong || paths.namesOtherOfType(file));
+        if (!isLong || paths.mentions(file)) return true;
+        return !FileTree.type(file).equals(".") && paths.namesOtherOfType(file);
     }
 
     /** Each node has the project at another path. */

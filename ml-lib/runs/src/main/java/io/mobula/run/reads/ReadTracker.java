@@ -76,12 +76,12 @@ public final class ReadTracker implements AutoCloseable {
     private final Optional<String> partition;
     private final Map<Path, NamedPath> named = new LinkedHashMap<>();
     private final Set<Path> returned = new LinkedHashSet<>();
-    private final Set<Path> mayBeCreated = new LinkedHashSet<>();
     private final Set<Read> given = new LinkedHashSet<>();
     private final Set<String> unseen = new LinkedHashSet<>();
     private final Set<Path> edited = new LinkedHashSet<>();
     private final Set<String> logs = new HashSet<>();
     private Optional<ProjectReads> project = Optional.empty();
+    private Optional<JavaPaths> ofJava = Optional.empty();
     private int texts;
 
     /** @param partition the key of the step's own partition */
@@ -157,17 +157,17 @@ public final class ReadTracker implements AutoCloseable {
     public synchronized void nameInJava(JavaPaths paths, Predicate<Path> isSkipped) {
         // The search for paths has read small files that the values name, and they may be outputs.
         if (need.seesEdits()) named.values().forEach(one -> one.watch().ifPresent(ReadWatch::forgetOrder));
-        // The program of long work has counted the paths that the code reads. A needless input would stop it.
+        // The program of long work has counted the named paths as a whole. A needless input would stop it.
         boolean isLong = need == Need.OF_LONG_WORK;
-        if (!isLong) paths.read().forEach(this::name);
         for (Path path : paths.likely())
             if (!isSkipped.test(path)) name(path, isLong ? Counts.OPENED_FILES : Counts.ALL);
-        for (Path path : paths.possible()) if (!isSkipped.test(path)) name(path, Counts.OPENED_FILES);
+        for (Path path : paths.possible())
+            if (!isSkipped.test(path)) name(path, isLong ? Counts.OPENED_FILES : Counts.IF_USED);
         if (need.seesEdits()) {
             paths.awaited().forEach(this::name);
             paths.addresses().forEach(this::noteClients);
         }
-        if (need == Need.ALL) mayBeCreated.addAll(paths.missing());
+        ofJava = Optional.of(paths);
         if (need == Need.FILES && !paths.mayCompute()) return;
         project = ProjectReads.begin(values.storage(), paths, isLong);
         if (project.isEmpty() && paths.mayCompute()) unseen.add(NOT_WATCHED);
@@ -287,7 +287,7 @@ public final class ReadTracker implements AutoCloseable {
         for (NamedPath one : named.values())
             try {
                 StepReads its =
-                        one.end(partition.map(one.path().toString()::contains).orElse(true));
+                        one.end(partition.map(one.path().toString()::contains).orElse(true), named::containsKey);
                 found.addAll(its.reads());
                 unseen.addAll(its.unseen());
             } catch (IOException unreadable) {
@@ -297,7 +297,7 @@ public final class ReadTracker implements AutoCloseable {
             found.addAll(its.reads());
             unseen.addAll(its.unseen());
         });
-        mayBeCreated.forEach(this::noteReturned);
+        if (need == Need.ALL) ofJava.ifPresent(paths -> paths.created().forEach(this::noteReturned));
         for (Path path : returned) if (!named.containsKey(path)) found.add(NamedPath.written(path));
         if (need.seesEdits())
             for (Path file : changed(NamedPath::readBack, ProjectReads::readBack)) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * that its trials or ranks were seen to use (ADR 106).
  *
  * @param ignoredPaths the hashes of the captured paths that never count, because the work may write them. They were missing
- *     or empty at a start, or are folders that changed while it ran. Such a text may also be a secret
+ *     or empty at a start, or changed while it ran without being read. Such a text may also be a secret
  * @param confirmed the inputs that a whole task has left unchanged. A later change is an edit, even while tasks run
  * @param unconfirmed the other inputs. They are dropped if a task sees them change
  * @param outputs the paths that tasks have written. They do not become inputs in this start
@@ -43,12 +44,16 @@ public record WorkFiles(
     /** The record must fit into a transaction. */
     private static final int MAX_CHARS_OF_INPUTS = 100_000;
 
-    /** The captured paths as they are now. */
-    public static WorkFiles capturing(Collection<Path> paths, RunStorage storage) {
+    /**
+     * The captured paths as they are now.
+     *
+     * @param inValues those of them that the values name, and not only the code
+     */
+    public static WorkFiles capturing(Collection<Path> paths, Predicate<Path> inValues, RunStorage storage) {
         var captured = new ArrayList<CapturedPath>();
         var ignoredPaths = new ArrayList<String>();
         for (Path path : paths)
-            CapturedPath.at(path, storage)
+            CapturedPath.at(path, inValues.test(path), storage)
                     .ifPresentOrElse(captured::add, () -> ignoredPaths.add(hash(path.toString())));
         return new WorkFiles(captured, ignoredPaths, List.of(), List.of(), List.of());
     }
@@ -79,7 +84,14 @@ public record WorkFiles(
      * @param endMillis the last time at which the earlier start may have written a file
      */
     public WorkFiles after(WorkFiles earlier, boolean isSameWork, ReadCheck check, long endMillis) {
-        WorkFiles counted = ignoring(earlier.ignoredPaths);
+        // A path in the code is captured once it exists, also if the work has created it.
+        Stream<String> created = earlier.outputs.stream()
+                .filter(path -> isSameWork
+                        && earlier.captured.stream()
+                                .noneMatch(old -> old.read().path().equals(path)))
+                .map(WorkFiles::hash);
+        WorkFiles counted =
+                ignoring(Stream.concat(earlier.ignoredPaths.stream(), created).toList());
         var aligned = new LinkedHashMap<String, CapturedPath>();
         counted.captured.forEach(now -> aligned.put(hash(now.read().path()), now));
         var ignored = new ArrayList<>(counted.ignoredPaths);
@@ -88,7 +100,7 @@ public record WorkFiles(
             // A path that is missing on this machine counts again when it is back.
             if (ignored.remove(hash)
                     || (aligned.containsKey(hash) && change(old.read(), check).isEmpty())) aligned.put(hash, old);
-            else if (old.isWrittenUntil(endMillis)) {
+            else if (old.isOutput(endMillis, earlier.outputs)) {
                 aligned.remove(hash);
                 ignored.add(hash);
             }
@@ -129,7 +141,12 @@ public record WorkFiles(
         }
         open.values().removeIf(read -> isOutput(read, written));
         return new WorkFiles(
-                captured,
+                captured.stream()
+                        .map(one -> Optional.ofNullable(
+                                        seen.captured().get(one.read().path()))
+                                .map(one::watched)
+                                .orElse(one))
+                        .toList(),
                 ignoredPaths,
                 List.copyOf(sure.values()),
                 List.copyOf(open.values()),
@@ -160,10 +177,11 @@ public record WorkFiles(
                         && change(one.read(), check).isPresent())
                 .map(CapturedPath::read)
                 .toList();
-        Stream<Read> ofTasks = Stream.concat(confirmed.stream(), unconfirmed.stream())
+        return Stream.of(ofProgram, confirmed, unconfirmed)
+                .flatMap(List::stream)
                 .filter(read -> ofProgram.stream()
-                        .noneMatch(outer -> Path.of(read.path()).startsWith(outer.path())));
-        return Stream.concat(ofProgram.stream(), ofTasks)
+                        .noneMatch(outer ->
+                                !outer.equals(read) && Path.of(read.path()).startsWith(outer.path())))
                 .flatMap(read -> change(read, check).stream())
                 .distinct()
                 .toList();

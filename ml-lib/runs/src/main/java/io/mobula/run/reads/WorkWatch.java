@@ -1,6 +1,8 @@
 package io.mobula.run.reads;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.ProgramFiles;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
@@ -9,12 +11,13 @@ import io.mobula.run.reuse.JobEnd;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,31 +45,56 @@ public final class WorkWatch implements AutoCloseable {
         JobEnd.always(() -> HAS_WARNED.set(false));
     }
 
+    private static final ScopedValue<WorkWatch> CURRENT = ScopedValue.newInstance();
+
     private final ReadTracker tracker;
     private final int hashOfCode;
-    private final Set<String> updated;
+    private final CapturedReads captured;
     private final Consumer<SeenFiles> run;
 
-    private StepReads told = StepReads.NONE;
+    private SeenFiles told = new SeenFiles(StepReads.NONE, Map.of(), false);
     private long dueNanos = System.nanoTime();
 
     /**
      * @param config the arguments of this task
      * @param run returns when the run has got the files
      */
-    public WorkWatch(JavaTexts ofWork, @Nullable Object config, Consumer<SeenFiles> run) {
+    public WorkWatch(WorkTexts texts, @Nullable Object config, Consumer<SeenFiles> run) {
         this.run = run;
-        this.hashOfCode = ofWork.inCode().hashCode();
+        this.hashOfCode = texts.ofJava().inCode().hashCode();
         var values = new Values(
                 RunStorage.of(Mobula.current()), Thread.currentThread().getContextClassLoader());
         this.tracker = new ReadTracker(ReadTracker.Need.OF_LONG_WORK, values, Optional.empty());
-        this.updated = ofWork.updated().stream().map(Path::toString).collect(Collectors.toSet());
+        this.captured = new CapturedReads(values.storage());
         try {
-            name(ofWork, config);
+            name(texts.ofJava(), config);
+            Optional<ProgramFiles.Copy> copy = Providers.get().programFiles().flatMap(ProgramFiles::copy);
+            for (String name : texts.captured()) {
+                captured.watch(name, Path.of(name));
+                copy.flatMap(here -> here.find(Path.of(name))).ifPresent(path -> captured.watch(name, path));
+            }
         } catch (RuntimeException | Error e) {
-            tracker.close();
+            close();
             throw e;
         }
+    }
+
+    /** Empty outside a trial that is watched. */
+    public static Optional<WorkWatch> find() {
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+    }
+
+    public void call(ScopedValue.CallableOp<Boolean, Exception> trial) throws Exception {
+        var _ = ScopedValue.where(CURRENT, this).call(trial);
+    }
+
+    /**
+     * Notes that the task has just got a copy of the program's folder for itself.
+     *
+     * @param original this node's folder of the program, if it is known
+     */
+    public void useCopy(Optional<Path> original, Path copy) {
+        captured.useCopy(original, copy);
     }
 
     private void name(JavaTexts ofWork, @Nullable Object config) {
@@ -76,32 +104,29 @@ public final class WorkWatch implements AutoCloseable {
             return false;
         });
         // Work in another language has no texts.
-        if (!ofWork.equals(JavaTexts.NONE))
-            tracker.nameInJava(
-                    new JavaPaths(texts.build()), path -> RESULT_FOLDERS.contains(new ResultFolder(hashOfCode, path)));
+        if (ofWork.equals(JavaTexts.NONE)) return;
+        JavaTexts all = texts.build();
+        // The texts of the work already have those of its settings.
+        Predicate<Path> isOfConfig = file ->
+                all.inValues().contains(file.toString()) && !ofWork.inValues().contains(file.toString());
+        tracker.nameInJava(
+                new JavaPaths(all, isOfConfig), path -> RESULT_FOLDERS.contains(new ResultFolder(hashOfCode, path)));
     }
 
     /** Call it before each report, so that the run has the files before the results that they have led to. */
     public void beforeReport() {
         long beginNanos = System.nanoTime();
         if (beginNanos - dueNanos < 0) return;
-        StepReads reads = look();
+        var seen = new SeenFiles(look(), captured.soFar(), false);
         dueNanos = System.nanoTime() + WORK_PER_LOOK * (System.nanoTime() - beginNanos);
-        if (!reads.reads().equals(told.reads())) tell(reads, false);
+        tell(seen);
     }
 
     /** @param hasReturned false if the user's code has thrown or was stopped, or if other ranks may still write */
     public void end(boolean hasReturned) {
         StepReads reads = look();
-        // Another task may write such a file, so it is never confirmed.
-        var sure = new StepReads(
-                reads.reads().stream()
-                        .filter(read -> !read.isInput() || !updated.contains(read.path()))
-                        .toList(),
-                List.of());
-        boolean confirms = hasReturned && !sure.inputs().isEmpty();
-        if (!reads.reads().equals(told.reads()) && !(confirms && sure.equals(reads))) tell(reads, false);
-        if (confirms) tell(sure, true);
+        tell(new SeenFiles(
+                reads, captured.soFar(), hasReturned && !reads.inputs().isEmpty()));
         if (hasReturned) noteResultFolders(reads);
     }
 
@@ -123,9 +148,9 @@ public final class WorkWatch implements AutoCloseable {
         return read.isInput() && read.kind() != Kind.UNOPENED && !read.digest().isEmpty();
     }
 
-    private void tell(StepReads reads, boolean isFinal) {
-        run.accept(new SeenFiles(reads, isFinal));
-        told = reads;
+    private void tell(SeenFiles seen) {
+        if (!seen.equals(told)) run.accept(seen);
+        told = seen;
     }
 
     private void noteResultFolders(StepReads reads) {
@@ -142,6 +167,7 @@ public final class WorkWatch implements AutoCloseable {
 
     @Override
     public void close() {
+        captured.close();
         tracker.close();
     }
 }

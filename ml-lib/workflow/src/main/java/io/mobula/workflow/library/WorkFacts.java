@@ -4,10 +4,10 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
-import io.mobula.run.reads.JavaTexts;
 import io.mobula.run.reads.ReadCheck;
 import io.mobula.run.reads.SavedWork;
 import io.mobula.run.reads.WorkFiles;
+import io.mobula.run.reads.WorkTexts;
 import io.mobula.run.reads.WorkWatch;
 import io.mobula.workflow.library.earlier.PathFacts;
 import java.io.Serializable;
@@ -27,7 +27,7 @@ public final class WorkFacts {
      *
      * @param earlierFiles see {@link io.mobula.run.exec.CapturedFiles#earlierFileVersions}
      * @param labels the words for facts whose stored names must not depend on the compiler's options
-     * @param paths those in its values, and those that its code reads
+     * @param paths those in its values, and those that its code names
      */
     record Source(RunStorage storage, StoredFingerprint earlierFiles, Map<String, String> labels, List<Path> paths) {}
 
@@ -48,7 +48,7 @@ public final class WorkFacts {
     }
 
     /** The texts for the {@link WorkWatch} of each task. Empty while the cluster has a process of an earlier release. */
-    public static Optional<JavaTexts> textsToWatch(Mobula mobula, Serializable work, Class<?> function) {
+    public static Optional<WorkTexts> textsToWatch(Mobula mobula, Serializable work, Class<?> function) {
         RunStorage storage = RunStorage.of(mobula);
         return storage.hasProtocol(WorkWatch.SINCE_PROTOCOL)
                 ? Optional.of(WorkCode.texts(storage, work, function))

@@ -10,7 +10,6 @@ import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.exec.NamedParts;
 import io.mobula.run.log.ContentDigests;
 import io.mobula.run.log.StoredFingerprint;
-import io.mobula.run.reads.JavaTexts;
 import io.mobula.run.reads.PathTexts;
 import io.mobula.run.reads.SavedWork;
 import io.mobula.run.reads.WorkFiles;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the {@link WorkFacts} of one trainable or loop. The names of the facts are stored, so they never change. */
 final class WorkReader {
     /** More files of one kind share one fact, so that the fingerprint fits into a transaction. */
-    private static final int MAX_NAMED_FILES = 200;
+    static final int MAX_NAMED_FILES = 200;
 
     private static final int MAX_PATH_CHARS = 300;
 
@@ -71,13 +70,14 @@ final class WorkReader {
             if (paths.size() + fileNames.size() <= MAX_NAMED_FILES) paths.addAll(fileNames);
         }
         facts = withFiles(facts, files);
-        var texts = new JavaTexts.Builder(JavaTexts.NONE);
-        if (!(work instanceof NamedParts)) bodies.forEach(body -> texts.addCode(body, work.getClass(), classes));
-        for (Path path : texts.build().data()) if (paths.size() < MAX_NAMED_FILES) paths.add(path.toFile());
-        List<Path> named = capturedPaths();
         RunStorage storage = RunStorage.of(mobula);
+        Set<File> inValues = Set.copyOf(paths);
+        for (Path path :
+                WorkCode.pathsInCode(WorkCode.texts(storage, work, function).ofJava(), storage))
+            if (paths.size() < MAX_NAMED_FILES) paths.add(path.toFile());
+        List<Path> named = capturedPaths();
         return new WorkFacts(
-                new SavedWork(facts, WorkFiles.capturing(named, storage)),
+                new SavedWork(facts, WorkFiles.capturing(named, path -> inValues.contains(path.toFile()), storage)),
                 new WorkFacts.Source(storage, withFiles(StoredFingerprint.EMPTY, earlierFiles), labels, named),
                 Long.MAX_VALUE);
     }
@@ -114,7 +114,21 @@ final class WorkReader {
         }
     }
 
+    /** The paths that a part of a value names for certain. */
+    static List<File> pathsOf(Object part) {
+        return switch (part) {
+            case CapturedFiles holder ->
+                holder.namedPaths().stream().map(File::new).toList();
+            case Path path -> List.of(new File(path.toString()));
+            case File file -> List.of(file);
+            case String text when text.startsWith("/") && text.length() <= MAX_PATH_CHARS -> List.of(new File(text));
+            case URI uri when "file".equals(uri.getScheme()) && !uri.isOpaque() -> List.of(new File(uri.getPath()));
+            default -> List.of();
+        };
+    }
+
     private Object note(Object part) {
+        paths.addAll(pathsOf(part));
         switch (part) {
             case CapturedFiles holder -> {
                 try {
@@ -124,14 +138,9 @@ final class WorkReader {
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException(unreadable);
                 }
-                holder.namedPaths().forEach(path -> paths.add(new File(path)));
                 return holder.withoutFiles();
             }
-            case Path path -> paths.add(new File(path.toString()));
-            case File file -> paths.add(file);
-            case String text when text.startsWith("/") && text.length() <= MAX_PATH_CHARS -> paths.add(new File(text));
             case String text when mayBeRelativePath(text) -> fileNames.add(new File(text));
-            case URI uri when "file".equals(uri.getScheme()) && !uri.isOpaque() -> paths.add(new File(uri.getPath()));
             default -> {}
         }
         return part;
@@ -143,7 +152,10 @@ final class WorkReader {
     }
 
     private boolean mayBeRelativePath(String text) {
-        return fileNames.size() <= MAX_NAMED_FILES && text.length() <= MAX_PATH_CHARS && PathTexts.isFileName(text);
+        return !text.startsWith("/")
+                && fileNames.size() <= MAX_NAMED_FILES
+                && text.length() <= MAX_PATH_CHARS
+                && PathTexts.isFileName(text);
     }
 
     private void addCode(Class<?> function) {
