@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -75,6 +75,18 @@ export class Cluster {
   /** Runs a program outside the cluster, to its end. */
   run(source: string, ...words: string[]): void {
     this.mobulaWith({ MOBULA_ADDRESS: this.address, MOBULA_FILES: 'off' }, 'run', source, ...words);
+  }
+
+  /** Starts a Python program outside the cluster, and waits for its first output. */
+  async startPython(script: string): Promise<ChildProcess> {
+    const variables = { MOBULA_ADDRESS: this.address, PYTHONPATH: join(root, 'ml-lib/python/src/main/python') };
+    const program = spawn('python', [script], {
+      cwd: 'browser',
+      env: { ...environment(this.dir), ...variables, MOBULA_FILES: 'off', PYTHONDONTWRITEBYTECODE: '1' },
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    await Promise.race([once(program.stdout, 'data'), once(program, 'exit')]);
+    return program;
   }
 
   apply(workflow: string): void {

@@ -38,7 +38,7 @@ describe('the page of a program', () => {
   test('the first screen shows how far a job is, what has failed, and its straggler', async () => {
     await open('straggler');
     await stat('Tasks ended', '21 of 22');
-    await stat('Failed', /^Failed3 IllegalStateException: <img/);
+    await stat('Failed', /^Failed3 SlowPrograms.java:\d+: IllegalStateException: <img/);
     await page.getByText(`One task holds up the job: ${MARKUP} on node-`).waitFor();
     await stat('Time left', 'The last tasks take longer than the others');
     const stream = await page.locator('.stream').boundingBox();
@@ -54,9 +54,9 @@ describe('the page of a program', () => {
   });
 
   test('errors with one cause share a row, which leads to their tasks', async () => {
-    const rows = page.getByRole('table', { name: 'Errors by cause' }).locator('tbody tr');
+    const rows = page.getByRole('list', { name: 'Errors by cause' }).getByRole('listitem');
     assert.equal(await rows.count(), 1);
-    await rows.getByText('3', { exact: true }).click();
+    await rows.getByRole('button', { name: '3 times' }).click();
     await page.getByRole('table', { name: 'Tasks', exact: true }).getByText('in row 2').waitFor();
   });
 
@@ -81,7 +81,7 @@ describe('the page of a program', () => {
     await open('million');
     await stat('Tasks ended', /^Tasks ended[1-9]\d{0,2},\d{3} of/);
     await stat('Tasks ended', '1,000,000 of 1,000,000');
-    await stat('Failed', /^Failed1 ArithmeticException/);
+    await stat('Failed', /^Failed1 SlowPrograms.java:\d+: ArithmeticException/);
     await page.locator('.stream path.stream-computing').first().waitFor({ state: 'attached' });
     await page.getByRole('button', { name: 'Single tasks' }).click();
     await page.locator('.stream rect').first().waitFor({ state: 'attached' });
@@ -100,6 +100,24 @@ describe('the page of a program', () => {
     await visitor.getByText('The program has ended').waitFor();
     await visitor.locator('.stat', { hasText: '3 of 3' }).waitFor();
     await visitor.close();
+  });
+
+  test('a Python program that fails in two places shows both lines, with their tracebacks', async () => {
+    const program = await cluster.startPython('failing.py');
+    try {
+      await page.goto('/jobs');
+      await page.getByRole('table', { name: 'Jobs' }).getByText('failing').click();
+      await stat('Failed', /^Failed4 failing.py:12: KeyError: 'age'/);
+      const causes = page.getByRole('list', { name: 'Errors by cause' }).getByRole('listitem');
+      await causes.filter({ hasText: 'failing.py:12' }).getByText('return row["age"]').waitFor();
+      await causes.filter({ hasText: 'failing.py:16' }).getByText('return json.loads(text)').waitFor();
+      assert.doesNotMatch((await causes.allInnerTexts()).join(), /mobula\/_|io\.mobula|java\./);
+      await causes.getByRole('button', { name: '3 times' }).click();
+      await page.getByRole('link', { name: 'Traceback' }).first().click();
+      await page.getByText('return row["age"]').waitFor();
+    } finally {
+      program.kill('SIGKILL');
+    }
   });
 
   test('the page says that the counts of a dead node are missing', async () => {

@@ -7,8 +7,8 @@ import { ABSENT, formatCount, formatDuration, formatShare, plural } from '../../
 import { nodeLink, silentNotice } from '../cluster/links';
 import { formatStep } from '../runs/run';
 import { useNodesGoneSince } from './endings';
+import { Errors } from './Errors';
 import { TaskStream } from './TaskStream';
-import { shortError } from './TaskTable';
 import './jobs.css';
 
 type Progress = Schemas['JobProgress'];
@@ -59,7 +59,7 @@ export function JobProgress({ id }: { id: string }) {
               showsBars={bars && (view === 'tasks' || !lacksBars)}
               isAtWork={ended(job.tasks) < job.tasks.total}
             />
-            {job.errors.length > 0 && <Errors errors={job.errors} />}
+            {job.errors.length > 0 && <Errors errors={job.errors} showTasks={showTasks} />}
             <div className="columns job-tables">
               <Names names={job.names} />
               <Slowest tasks={job.slowest} />
@@ -113,7 +113,8 @@ function Summary({ job: { tasks, maps, timeLeft, errors } }: { job: Progress }) 
         {cause && (
           <span className="truncate" title={cause.text}>
             {tasks.failed === 0 && 'Errors below: '}
-            {shortError(cause.text).replace(/^([a-z]\w*\.)+/, '')}
+            {cause.place && `${cause.place}: `}
+            {cause.text.replace(/^([a-z]\w*\.)+/, '')}
           </span>
         )}
       </Stat>
@@ -130,33 +131,6 @@ function roughly(millis: number): string {
 function TotalsBar({ tasks }: { tasks: Totals }) {
   const states = ['finished', 'failed', 'cancelled', 'running'] as const;
   return <StateBar parts={states.map((state) => ({ state, count: tasks[state] }))} total={tasks.total} />;
-}
-
-function Errors({ errors }: { errors: Progress['errors'] }) {
-  return (
-    <Card title="Errors by cause" hint="An attempt that was retried counts too" flush>
-      <Table
-        label="Errors by cause"
-        rows={errors}
-        onRowClick={({ task }) => showTasks(task, 'FAILED')}
-        columns={[
-          {
-            header: 'Error',
-            grow: true,
-            wrap: true,
-            cell: ({ text, isVaried }) => (
-              <>
-                {shortError(text)}
-                {isVaried && <span className="muted"> (or with other numbers, paths or values)</span>}
-              </>
-            ),
-          },
-          { header: 'Task', wideOnly: true, wrap: true, width: 240, cell: ({ task }) => formatStep(task) },
-          { header: 'Times', numeric: true, cell: ({ count }) => formatCount(count) },
-        ]}
-      />
-    </Card>
-  );
 }
 
 function Names({ names }: { names: Progress['names'] }) {

@@ -24,10 +24,6 @@ const MEANINGS: Record<State, string> = {
 const STATES = Object.keys(MEANINGS) as State[];
 const WAITING_STATES: State[] = ['FETCHING', 'WAITING', 'QUEUED', 'BLOCKED', 'DELAYED'];
 const MAX_NAMES = 200;
-/** The Java class that carries a Python exception. Its name would fill the line. */
-const PYTHON_WRAPPER = /^io\.mobula\.python\.[\w.$]+: /;
-
-export const shortError = (error: string) => error.replace(PYTHON_WRAPPER, '');
 
 export function TaskTable({ scope }: { scope: Scope }) {
   const [internal, setInternal] = useQueryParam('task-internal');
@@ -84,19 +80,21 @@ export function TaskTable({ scope }: { scope: Scope }) {
   );
 }
 
-function nameAndError({ name, error }: Schemas['Task']) {
+function nameAndError({ name, error, place }: Schemas['Task']) {
   if (!error) return formatStep(name);
   return (
     <>
       {formatStep(name)}
       <div className="muted truncate" title={error}>
-        {shortError(error)}
+        {place && `${place}: `}
+        {error}
       </div>
     </>
   );
 }
 
-function detailsLink({ state, node, job }: Schemas['Task']) {
+function detailsLink({ state, node, job, place }: Schemas['Task']) {
+  if (place && job) return <Link to={path`/jobs/${job}?tab=progress&error=${place}`}>Traceback</Link>;
   if (state === 'FAILED' && job) return <Link to={path`/logs?job=${job}`}>Output</Link>;
   const runs = state === 'RUNNING' || state === 'STUCK';
   return runs && node && job ? <Link to={path`/nodes/${node}?tab=diagnosis&process=${job}`}>Threads</Link> : '';

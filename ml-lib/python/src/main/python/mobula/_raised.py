@@ -1,7 +1,9 @@
 """Carries a user's exception to another process, where it is raised as its own class. Runs store the name of `make`."""
 
 import contextlib
+import os
 import pickle
+import traceback
 import types
 from collections.abc import Callable
 from typing import Any
@@ -74,3 +76,29 @@ def type_name(kind: type) -> str:
     """The name under which users know a class, such as `mobula.BadInput` or `ValueError`."""
     module = "mobula" if kind.__module__.startswith("mobula._") else kind.__module__
     return kind.__qualname__ if module == "builtins" else f"{module}.{kind.__qualname__}"
+
+
+def without_own_frames(error: BaseException) -> traceback.TracebackException:
+    """The traceback without the frames of this package and of the import machinery, also in its causes."""
+    first = traceback.TracebackException.from_exception(error)
+    report: traceback.TracebackException | None = first
+    while report is not None:
+        report.stack[:] = [frame for frame in report.stack if not _is_machinery(frame.filename)]
+        report = report.__cause__ or report.__context__
+    return first
+
+
+def _is_machinery(file: str) -> bool:
+    private = os.path.join(os.path.dirname(__file__), "_")
+    return file.startswith((private, "<frozen importlib", "<frozen runpy")) or file.endswith("/importlib/__init__.py")
+
+
+def line_of_user(report: traceback.TracebackException) -> traceback.FrameSummary | None:
+    """The innermost frame outside the standard library and the installed packages, or else the outermost frame."""
+    standard = (os.path.join(os.path.dirname(os.__file__), ""), "<frozen ", "<string>")
+    for frame in reversed(report.stack):
+        # Compiled extensions name their sources by relative paths.
+        is_library = frame.filename.startswith(standard) or frame.filename.endswith((".pyx", ".pxi"))
+        if not is_library and "-packages/" not in frame.filename:
+            return frame
+    return report.stack[0] if report.stack else None

@@ -136,6 +136,9 @@ class Raised(NamedTuple):
     call: int
     is_retried: bool
     summary: str
+    type: str
+    place: str
+    traceback: str
     pickle: bytes
 
 

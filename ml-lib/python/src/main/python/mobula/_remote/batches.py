@@ -24,7 +24,7 @@ class Answer(NamedTuple):
     size: int
     item_seconds: float
     check_seconds: float
-    failure: bytes | None = None
+    failure: failures.Packed | None = None
     """Belongs to the first item without a result."""
 
 
@@ -86,7 +86,7 @@ class BatchRunner:
         except (Exception, SystemExit) as error:
             if isinstance(error, SystemExit) and exits.is_for_process(error):
                 raise
-            _, failure = failures.pack(error)
+            failure = failures.pack(error)
         item_seconds = time.monotonic() - begin
         if results:
             self._check(of_items)

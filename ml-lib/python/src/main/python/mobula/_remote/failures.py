@@ -3,18 +3,15 @@
 import os
 import pickle
 import reprlib
-import traceback
+from typing import NamedTuple
 
 from mobula import _raised
 from mobula._protocol import refusals
-from mobula._raised import summary
+from mobula._raised import summary, type_name
 from mobula._snapshot import by_value
 from mobula._values import moved_paths
 from mobula.exceptions import RayTaskError
 
-_OWN_FOLDERS = tuple(
-    os.path.join(os.path.dirname(os.path.dirname(__file__)), name, "") for name in ("_remote", "_worker", "_protocol")
-)
 _of_both_classes = refusals.of_both_classes
 """Pickles name it here."""
 _MAX_ITEM_CHARS = 80
@@ -24,23 +21,34 @@ _OUTSIDE = (
 )
 
 
-def pack(error: BaseException, *, names_line: bool = False) -> tuple[str, bytes]:
-    """The summary of a worker's exception, and the pickle that `refusals` takes.
+class Packed(NamedTuple):
+    """An exception of a worker: the texts that the dashboard shows, and the pickle that `refusals` takes."""
+
+    summary: str
+    type: str
+    place: str
+    traceback: str
+    pickle: bytes
+
+
+def pack(error: BaseException, *, names_line: bool = False) -> Packed:
+    """Prepares a worker's exception for its way to the caller.
 
     With `names_line`, the summary says where the called method has failed. An operator of keys sees only that text.
     """
-    report = traceback.TracebackException.from_exception(error)
-    report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(_OWN_FOLDERS)]
-    text = f"In worker {os.getpid()} on {os.uname().nodename}:\n" + "".join(report.format()).rstrip()
+    report = _raised.without_own_frames(error)
+    lines = moved_paths.there("".join(report.format()).rstrip())
+    text = f"In worker {os.getpid()} on {os.uname().nodename}:\n{lines}"
     if isinstance(error, FileNotFoundError) and moved_paths.is_outside_copy(str(error.filename)):
         text += _OUTSIDE
     cause = error.cause if isinstance(error, RayTaskError) else error
-    place = ""
-    if names_line and report.stack:
-        frame = [each for each in report.stack if each.filename == report.stack[0].filename][-1]
-        place = f" ({os.path.basename(frame.filename)}, line {frame.lineno}, in {frame.name})"
     line, pickled = moved_paths.there(summary(cause)), moved_paths.leaving(_raised.pickled(cause, by_value.dumps))
-    return line + place, pickle.dumps((line, moved_paths.there(text), pickled))
+    place = where = ""
+    if frame := _raised.line_of_user(report):
+        file = os.path.basename(frame.filename)
+        place, where = f"{file}:{frame.lineno}", f" ({file}, line {frame.lineno}, in {frame.name})"
+    shown = line + where if names_line else line
+    return Packed(shown, type_name(type(cause)), place, lines, pickle.dumps((line, text, pickled)))
 
 
 def of_item(name: str, index: int, item: object, raised: bytes) -> BaseException:

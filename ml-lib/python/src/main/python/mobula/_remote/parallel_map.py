@@ -58,7 +58,7 @@ class ParallelMap:
         self._id = int(os.urandom(7).hex(), 16)
         self._total = total
         self._done = 0
-        self._failure: str | None = None
+        self._failure: tuple[str, ...] = ()
 
     def results(self) -> Generator[Any, None, None]:
         # In a worker, an answer would otherwise set the attributes of the watched classes again.
@@ -98,7 +98,7 @@ class ParallelMap:
     def _report(self, *, has_ended: bool) -> None:
         """Tells the dashboard how far the map is."""
         name = self._task.__name__
-        self._connection.tell("map", self._id, name, self._done, self._total, has_ended, self._failure)
+        self._connection.tell("map", self._id, name, self._done, self._total, has_ended, bool(self._failure), *self._failure)
 
     def _exchange_news(self) -> None:
         """Reports the progress, and counts the slots of the nodes."""
@@ -135,8 +135,8 @@ class ParallelMap:
         outcome: list[_Part] = [answer] if done else []
         if answer.failure:
             item = thaw(items.frozen[done])
-            outcome.append(failures.of_item(self._task.__name__, items.first + done, item, answer.failure))
-            self._failure = type(getattr(outcome[-1], "cause", outcome[-1])).__name__
+            outcome.append(failures.of_item(self._task.__name__, items.first + done, item, answer.failure.pickle))
+            self._failure = answer.failure[:-1]
         elif left := len(items.frozen) - done:  # the rest may be slow too, whatever other batches measure
             outcome.append(_Unsent(items, done, math.ceil(left / self._max_tasks)))
         return outcome

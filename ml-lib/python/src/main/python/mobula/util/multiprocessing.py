@@ -289,4 +289,4 @@ def _outcome(func: _Function, args: tuple[Any, ...]) -> Any:
     try:
         return func(*args)
     except Exception as error:
-        return PoolTaskError(refusals.task_error(*pickle.loads(failures.pack(error)[1])))
+        return PoolTaskError(refusals.task_error(*pickle.loads(failures.pack(error).pickle)))

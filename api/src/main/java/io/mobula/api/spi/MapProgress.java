@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param id tells the map from the others of its process
  * @param total empty if the input does not tell its size
- * @param failure the class of the exception with which an item has ended the map
+ * @param failure the exception with which an item has ended the map
  */
 public record MapProgress(
-        long id, String name, long done, Optional<Long> total, boolean hasEnded, Optional<String> failure) {}
+        long id, String name, long done, Optional<Long> total, boolean hasEnded, Optional<ErrorTrace> failure) {}

@@ -84,10 +84,12 @@ final class Dashboard {
     }
 
     /** Runs tests in Chromium against a new cluster. The options go to Node's test runner. */
-    void testInBrowser(List<String> options) {
+    void testInBrowser(List<String> options) throws IOException {
         install();
         checkout.buildJars();
-        node("scripts/test.js", "browser", options).run();
+        node("scripts/test.js", "browser", options)
+                .firstOnPath(PythonEnvironment.tools(checkout))
+                .run();
     }
 
     /** Runs {@code npm ci} unless the packages of the lock file are installed. Returns the reason if that fails. */

@@ -1,6 +1,7 @@
 package io.mobula.python;
 
 import io.mobula.api.error.CodedException;
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.api.spi.RetryAdvice;
 import io.mobula.tune.setup.ForeignFailure;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when Python code has failed or could not be started. {@link #code()} tells the cases apart. */
-public final class PythonException extends CodedException implements RetryAdvice, ForeignFailure {
+public final class PythonException extends CodedException implements RetryAdvice, ForeignFailure, ErrorTrace.Foreign {
     private static final long serialVersionUID = 1L;
 
     /** The reasons for a {@link PythonException}. */
@@ -106,6 +107,13 @@ public final class PythonException extends CodedException implements RetryAdvice
     @Override
     public boolean isMistakeInCode() {
         return pythonTypes().contains("NameError") || pythonTypes().indexOf("AttributeError") == 0;
+    }
+
+    /** For Mobula's own modules. */
+    @Override
+    public ErrorTrace trace() {
+        return ErrorTrace.of(
+                summary, pythonTypes.length == 0 ? code.name() : pythonTypes[0], "", String.valueOf(getMessage()));
     }
 
     /** Begins with Python's exception if there is one, because tables show only the beginning. */

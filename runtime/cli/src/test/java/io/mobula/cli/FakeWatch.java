@@ -29,6 +29,7 @@ final class FakeWatch implements WatchSource {
             TaskRow.State.RUNNING,
             Optional.of(12_300L),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
 
     @Override

@@ -1,7 +1,10 @@
 package io.mobula.watch;
 
+import io.mobula.api.spi.ErrorTrace;
+import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
+import io.mobula.executor.BodyRun;
 import io.mobula.report.JobReport.Cause;
 import io.mobula.report.Span.Ending;
 import io.mobula.report.TaskRow.State;
@@ -17,6 +20,13 @@ final class Endings {
                 : Ending.FAILED;
     }
 
+    /** The exception of a body that was interrupted only says that it has stopped. */
+    static Ending of(HostedTask task, Outcome outcome) {
+        Ending ending = of(outcome);
+        boolean wasInterrupted = task.run instanceof BodyRun run && run.isInterrupted();
+        return ending == Ending.FAILED && wasInterrupted ? Ending.CANCELLED : ending;
+    }
+
     static State state(Ending ending) {
         return switch (ending) {
             case FINISHED -> State.FINISHED;
@@ -25,11 +35,11 @@ final class Endings {
         };
     }
 
-    static String error(Failure failure) {
+    static ErrorTrace error(Failure failure) {
         return switch (failure) {
-            case Failure.Application thrown when !thrown.summary().isEmpty() -> thrown.summary();
-            case Failure.MayHaveRun _ -> cause(failure);
-            default -> failure.type();
+            case Failure.Application thrown when !thrown.trace().summary().isEmpty() -> thrown.trace();
+            case Failure.MayHaveRun _ -> ErrorTrace.ofText(cause(failure));
+            default -> ErrorTrace.ofText(failure.type());
         };
     }
 

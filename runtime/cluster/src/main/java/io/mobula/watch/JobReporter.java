@@ -13,6 +13,7 @@ import io.mobula.executor.BodyWatch;
 import io.mobula.process.LocalProcess;
 import io.mobula.process.SubmitWatch;
 import io.mobula.report.JobReport;
+import io.mobula.report.Span.Ending;
 import io.mobula.system.Threads;
 import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
@@ -123,9 +124,9 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
         JobTally tally = TaskRows.isUnlisted(task) ? null : tally(task.push.job());
         if (tally == null) return;
         if (task.run instanceof BodyRun run) run.times.setCounted();
-        tally.ran(TaskBars.of(task, Endings.state(Endings.of(outcome)), startNanos, endNanos), cpus(task));
-        boolean wasInterrupted = task.run instanceof BodyRun run && run.isInterrupted();
-        if (outcome instanceof Outcome.Failed(Failure.Application thrown) && !wasInterrupted)
+        Ending ending = Endings.of(task, outcome);
+        tally.ran(TaskBars.of(task, Endings.state(ending), startNanos, endNanos), cpus(task));
+        if (ending == Ending.FAILED && outcome instanceof Outcome.Failed(Failure.Application thrown))
             tally.failed(name, Endings.error(thrown));
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.watch;
 
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.api.spi.MapProgress;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
@@ -131,7 +132,7 @@ final class JobTally {
         boolean isWanted = failure instanceof Failure.Cancelled || failure instanceof Failure.JobEnded;
         (isWanted || Endings.of(outcome) == Ending.CANCELLED ? counts.cancelled : counts.failed).increment();
         if (!isWanted && !(wasPushed && failure instanceof Failure.Application))
-            failed(name, wasPushed ? Endings.cause(failure) : Endings.causeBeforeStart(failure));
+            failed(name, ErrorTrace.ofText(wasPushed ? Endings.cause(failure) : Endings.causeBeforeStart(failure)));
     }
 
     void captured(String name, MemorySegment bytes) {
@@ -148,10 +149,18 @@ final class JobTally {
         MapNews before = maps.get(map.id());
         if (map.hasEnded()) {
             maps.remove(map.id());
-            map.failure().ifPresent(type -> failed(map.name(), type + " in an item of a map"));
+            map.failure().ifPresent(error -> itemFailed(map.name(), error));
         } else if (before != null || maps.size() < JobReport.MAX_ROWS) {
             maps.put(map.id(), new MapNews(map, before == null ? nowMillis : before.firstMillis, nowMillis));
         }
+    }
+
+    /** The item's task has returned the exception as its result, so the item counts as a task of its own. */
+    private void itemFailed(String name, ErrorTrace error) {
+        Counts counts = counts(name);
+        counts.total.increment();
+        counts.failed.increment();
+        failed(name, error);
     }
 
     void ran(TaskBar task, double cpus) {
@@ -176,8 +185,9 @@ final class JobTally {
         fetchNanos.add(nanos);
     }
 
-    synchronized void failed(String name, String text) {
-        var cause = new Cause(cut(text), cut(name), 1, false);
+    synchronized void failed(String name, ErrorTrace error) {
+        var cause = new Cause(
+                cut(error.summary()), cut(error.type()), cut(error.place()), error.traceback(), cut(name), 1, false);
         String key = cause.key();
         if (errors.size() < JobReport.MAX_GROUPS || errors.containsKey(key)) errors.merge(key, cause, Cause::plus);
         else errors.merge(JobReport.OTHERS, Cause.others(1), Cause::plus);

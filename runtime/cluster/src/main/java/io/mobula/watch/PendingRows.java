@@ -58,6 +58,7 @@ public final class PendingRows {
                 state(group.phase()),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.watch;
 
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
@@ -70,7 +71,9 @@ public final class SpanRing implements BodyWatch {
     private static final int NAME = 104;
     private static final int NAME_BYTES = 168;
 
-    /** The error of a failed task follows the zero that ends its name, and takes the rest of the entry. */
+    private static final int PLACE_BYTES = 64;
+
+    /** The name of a failed task is followed by the place of its error, and then by the error. Each ends with a zero. */
     private static final int BYTES = 400;
 
     // The offsets of the counters that follow the spans. Finished tasks, which are the most, need no counter.
@@ -161,13 +164,12 @@ public final class SpanRing implements BodyWatch {
     private void body(Kind kind, HostedTask task, Outcome outcome, long startNanos, long endNanos) {
         Message.Push push = task.push;
         String name = TaskRows.name(task);
-        Ending ending = Endings.of(outcome);
+        Ending ending = Endings.of(task, outcome);
         boolean isUnlisted = TaskRows.isUnlisted(task);
         if (kind != Kind.TASK && isUnlisted) {
-            if (!isWorthKeeping(outcome)) return;
+            if (ending != Ending.FAILED || !isWorthKeeping(outcome)) return;
             count(OTHER_COUNT, 1);
         } else if (ending != Ending.FINISHED) count(ending == Ending.FAILED ? FAILED_COUNT : CANCELLED_COUNT, 1);
-        String error = ending == Ending.FAILED ? Endings.error(((Outcome.Failed) outcome).failure()) : "";
         int what =
                 push.attempt() << WHAT_BITS | (isUnlisted ? UNLISTED : 0) | kind.code() << ENDING_BITS | ending.code();
         long number = begin(startNanos, endNanos, what, name);
@@ -177,14 +179,13 @@ public final class SpanRing implements BodyWatch {
                 .putLong(at + ID_LOW, push.id().low());
         fields.putInt(at + JOB, push.job().isNode() ? NOBODY : push.job().number());
         fields.putLong(at + WAIT, TaskBars.waitNanos(task, endNanos)).putLong(at + MOVE, TaskBars.moveNanos(task));
-        if (ending == Ending.FAILED) writeError(error, at);
+        if (ending == Ending.FAILED) writeError(Endings.error(((Outcome.Failed) outcome).failure()), at);
         STAMPS.setRelease(memory, (long) at + STAMP, number + 1);
     }
 
     /** Mobula's own calls are kept only if they fail, because regular polls would overwrite the program's tasks. */
     private static boolean isWorthKeeping(Outcome outcome) {
-        return Endings.of(outcome) == Ending.FAILED
-                && !((Outcome.Failed) outcome).failure().type().equals(CancellationException.class.getName());
+        return !((Outcome.Failed) outcome).failure().type().equals(CancellationException.class.getName());
     }
 
     /** Counts all later fetches as those of this job. */
@@ -233,8 +234,11 @@ public final class SpanRing implements BodyWatch {
         fields.put(at, utf8, 0, length).put(at + length, (byte) 0);
     }
 
-    private void writeError(String error, int entry) {
-        int at = (int) errorAt(entry);
+    private void writeError(ErrorTrace trace, int entry) {
+        int placeAt = (int) endOfText(entry + NAME) + 1;
+        write(trace.place(), placeAt, PLACE_BYTES);
+        String error = trace.summary();
+        int at = (int) endOfText(placeAt) + 1;
         int room = entry + BYTES - at;
         if (error.getBytes(StandardCharsets.UTF_8).length < room) {
             write(error, at, room);
@@ -242,10 +246,6 @@ public final class SpanRing implements BodyWatch {
         }
         write(error, at, room - CUT_MARK_BYTES);
         memory.setString(endOfText(at), CUT_MARK);
-    }
-
-    private long errorAt(long entry) {
-        return endOfText(entry + NAME) + 1;
     }
 
     private long endOfText(long start) {
@@ -336,7 +336,7 @@ public final class SpanRing implements BodyWatch {
     }
 
     /** @param error present if the task has failed */
-    record Ended(Span span, Optional<String> error, TaskPosition position) {}
+    record Ended(Span span, Optional<String> error, Optional<String> place, TaskPosition position) {}
 
     /** Decides about a task or an actor call that has ended. */
     interface TaskFilter {
@@ -379,16 +379,17 @@ public final class SpanRing implements BodyWatch {
         while (!latest.isEmpty()) {
             Accepted next = latest.remove();
             fields.get(at(next.number) + NAME, texts); // before the span, whose reading checks the stamp
-            read(next.number, new HashMap<>())
-                    .ifPresent(span -> tasks.add(new Ended(span, error(span, texts), next.position)));
+            read(next.number, new HashMap<>()).ifPresent(span -> tasks.add(ended(span, texts, next.position)));
         }
         return tasks.reversed();
     }
 
     /** @param texts the entry from its name on */
-    private static Optional<String> error(Span span, byte[] texts) {
-        if (span.ending() != Ending.FAILED) return Optional.empty();
-        return Optional.of(new String(texts, StandardCharsets.UTF_8).split("\0", 3)[1]);
+    private static Ended ended(Span span, byte[] texts, TaskPosition position) {
+        if (span.ending() != Ending.FAILED) return new Ended(span, Optional.empty(), Optional.empty(), position);
+        String[] parts = new String(texts, StandardCharsets.UTF_8).split("\0", 4);
+        return new Ended(
+                span, Optional.of(parts[2]), Optional.of(parts[1]).filter(place -> !place.isEmpty()), position);
     }
 
     private static String text(byte[] endedByZero) {

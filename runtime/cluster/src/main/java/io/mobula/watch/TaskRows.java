@@ -106,6 +106,7 @@ final class TaskRows {
                 hosted.state,
                 hosted.sinceNanos == 0 ? Optional.empty() : Optional.of(millis(now.nanos() - hosted.sinceNanos)),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -122,7 +123,8 @@ final class TaskRows {
                 Endings.state(span.ending()),
                 Optional.of(millis(span.nanos())),
                 Optional.of(endMicros / MICROS_PER_MILLI),
-                task.error());
+                task.error(),
+                task.place());
     }
 
     private static long millis(long nanos) {

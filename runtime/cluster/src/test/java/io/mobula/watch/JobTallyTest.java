@@ -2,6 +2,7 @@ package io.mobula.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
@@ -49,7 +50,7 @@ class JobTallyTest {
         for (int i = 0; i < 5_000; i++) {
             tally.submitted("file " + i);
             tally.ran(task("file " + i, State.FINISHED, i, 0), 1);
-            tally.failed("file " + i, "error " + "x".repeat(i % 50));
+            tally.failed("file " + i, ErrorTrace.ofText("error " + "x".repeat(i % 50)));
         }
         JobReport report = report();
         assertEquals(JobReport.MAX_GROUPS + 1, report.groups().size());
@@ -66,24 +67,24 @@ class JobTallyTest {
 
     @Test
     void errorsOfOneTaskThatDifferInDetailsHaveOneCause() {
-        tally.failed("read", "KeyError: 'paris' in row 12 of data/france.csv");
-        tally.failed("read", "KeyError: 'rome' in row 3 of data/italy.csv");
-        tally.failed("read", "ValueError: 'rome' in row 3");
-        tally.failed("fit", "ValueError: 'rate' in row 3");
+        tally.failed("read", ErrorTrace.ofText("KeyError: 'paris' in row 12 of data/france.csv"));
+        tally.failed("read", ErrorTrace.ofText("KeyError: 'rome' in row 3 of data/italy.csv"));
+        tally.failed("read", ErrorTrace.ofText("ValueError: 'rome' in row 3"));
+        tally.failed("fit", ErrorTrace.ofText("ValueError: 'rate' in row 3"));
         assertEquals(
                 List.of(
-                        new Cause("KeyError: 'paris' in row 12 of data/france.csv", "read", 2, true),
-                        new Cause("ValueError: 'rome' in row 3", "read", 1, false),
-                        new Cause("ValueError: 'rate' in row 3", "fit", 1, false)),
+                        cause("KeyError: 'paris' in row 12 of data/france.csv", "read", 2, true),
+                        cause("ValueError: 'rome' in row 3", "read", 1, false),
+                        cause("ValueError: 'rate' in row 3", "fit", 1, false)),
                 report().errors());
     }
 
     @Test
     void rareErrorsDoNotHideALaterFrequentOne() {
-        for (int i = 0; i < 30; i++) tally.failed("read", "no header in " + "x".repeat(i));
-        for (int i = 0; i < 100; i++) tally.failed("save", "The disk is full");
+        for (int i = 0; i < 30; i++) tally.failed("read", ErrorTrace.ofText("no header in " + "x".repeat(i)));
+        for (int i = 0; i < 100; i++) tally.failed("save", ErrorTrace.ofText("The disk is full"));
         List<Cause> errors = report().errors();
-        assertEquals(new Cause("The disk is full", "save", 100, false), errors.getFirst());
+        assertEquals(cause("The disk is full", "save", 100, false), errors.getFirst());
         assertEquals(Cause.others(21), errors.getLast());
     }
 
@@ -94,8 +95,8 @@ class JobTallyTest {
         tally.ended("read", crash, true);
         assertEquals(
                 List.of(
-                        new Cause("Lost its process: exit code 3", "read", 1, false),
-                        new Cause(Cause.NOT_RUN, "sum", 5, false)),
+                        cause("Lost its process: exit code 3", "read", 1, false),
+                        cause(Cause.NOT_RUN, "sum", 5, false)),
                 report().errors());
     }
 
@@ -125,5 +126,23 @@ class JobTallyTest {
             tally.captured("area", MemorySegment.ofArray(value));
         }
         assertEquals(1, report().groups().getFirst().submitted().repeats());
+    }
+
+    @Test
+    void errorsWithALineAreGroupedByTheirClassAndLine() {
+        tally.failed("read", new ErrorTrace("KeyError: city", "KeyError", "read.py:3", "first"));
+        tally.failed("read all", new ErrorTrace("KeyError: no such town", "KeyError", "read.py:3", "second"));
+        tally.failed("read", new ErrorTrace("KeyError: city", "KeyError", "read.py:7", "third"));
+        tally.failed("read", new ErrorTrace("TypeError: city", "TypeError", "read.py:3", "fourth"));
+        assertEquals(
+                List.of(
+                        new Cause("KeyError: city", "KeyError", "read.py:3", "first", "read", 2, true),
+                        new Cause("KeyError: city", "KeyError", "read.py:7", "third", "read", 1, false),
+                        new Cause("TypeError: city", "TypeError", "read.py:3", "fourth", "read", 1, false)),
+                report().errors());
+    }
+
+    private static Cause cause(String text, String task, long count, boolean isVaried) {
+        return new Cause(text, "", "", "", task, count, isVaried);
     }
 }

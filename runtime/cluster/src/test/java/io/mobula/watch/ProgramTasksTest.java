@@ -43,6 +43,7 @@ class ProgramTasksTest {
                 TaskRow.State.FAILED,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         all.add(new WatchAnswer.Listed(row, TaskOrder.ended(1_000_000 - all.size(), 0)));
     }

@@ -3,6 +3,7 @@ package io.mobula.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.core.host.HostedTasks;
 import io.mobula.core.message.Failure;
 import io.mobula.core.message.Outcome;
@@ -99,7 +100,7 @@ class SpanRingTest {
     }
 
     private static Outcome threw(String summary) {
-        return new Outcome.Failed(new Failure.Application(() -> 0, List.of("a.B"), summary));
+        return new Outcome.Failed(new Failure.Application(() -> 0, List.of("a.B"), ErrorTrace.ofText(summary)));
     }
 
     private void endCall(String name, Outcome outcome) {
@@ -117,7 +118,7 @@ class SpanRingTest {
     @Test
     void internalCallsAreNeverCountedAndAreKeptOnlyIfTheyFail() {
         var finished = new Outcome.Inline(() -> 0, List.of());
-        var cancelled = new Failure.Application(() -> 0, List.of("java.util.concurrent.CancellationException"), "");
+        var cancelled = new Failure.Application(() -> 0, List.of("java.util.concurrent.CancellationException"));
         endCall("steps-39ba1e3b159a5bed-59-1.(lambda in poll)", new Outcome.Failed(cancelled));
         endCall("replica mood#1.isProcessEnding", finished);
         endCall("replica mood#1.report", threw(""));
@@ -141,7 +142,7 @@ class SpanRingTest {
         end(6, new Outcome.Failed(new Failure.JobEnded()));
         end(8, new Outcome.Failed(new Failure.Cancelled()));
         assertEquals(
-                List.of("-", "job_ended", "a.B", "a.B: " + "ä".repeat(142) + "…"),
+                List.of("-", "job_ended", "a.B", "a.B: " + "ä".repeat(141) + "…"),
                 ring.latestTasks((_, _, _, _) -> true, TaskPosition.START, 10).stream()
                         .map(task -> task.error().orElse("-"))
                         .toList());

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.api.spi.MapBatch;
 import io.mobula.api.spi.MapProgress;
 import io.mobula.process.LocalProcess;
@@ -21,7 +22,7 @@ final class MapProgressReports implements AutoCloseable {
     private final String name;
     private final Optional<Long> total;
     private Optional<ProgressLine> line = Optional.empty();
-    private Optional<String> failure = Optional.empty();
+    private Optional<ErrorTrace> failure = Optional.empty();
     private volatile long done;
     private volatile long readNanos;
 
@@ -49,7 +50,7 @@ final class MapProgressReports implements AutoCloseable {
     void add(MapBatch.Answer answer) {
         done += answer.count();
         if (answer.failure().isPresent())
-            failure = Optional.of(answer.failure().get().error().getClass().getName());
+            failure = Optional.of(ErrorTrace.of(answer.failure().get().error()));
     }
 
     private void report(boolean hasEnded) {

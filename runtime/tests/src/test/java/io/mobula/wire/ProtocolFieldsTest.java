@@ -36,6 +36,9 @@ class ProtocolFieldsTest {
     private static final Path LIST = Path.of("src/test/protocol/fields.txt");
     private static final String SINCE = " since ";
 
+    /** Reports are never stored, and a cluster has one version, so their fields change freely. */
+    private static final String REPORTS = "watch.proto";
+
     @Test
     void fieldsAreOnlyAddedAndOnlyWithANewProtocolVersion() throws IOException {
         var listed = new TreeMap<String, Integer>();
@@ -44,7 +47,9 @@ class ProtocolFieldsTest {
             listed.put(line.substring(0, end), Integer.parseInt(line.substring(end + SINCE.length())));
         }
         var now = new TreeSet<String>();
-        files().values().forEach(file -> add(file.getMessageTypes(), file.getEnumTypes(), now));
+        files().values().stream()
+                .filter(file -> !file.getName().equals(REPORTS))
+                .forEach(file -> add(file.getMessageTypes(), file.getEnumTypes(), now));
         int newest = ThisRelease.newestProtocol();
         assertEquals("", String.join("\n", breaches(listed, now, newest)), "See docs/adr/0040-upgrades.md");
 

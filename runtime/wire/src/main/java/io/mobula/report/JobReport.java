@@ -89,10 +89,14 @@ public record JobReport(
      * Errors with one cause.
      *
      * @param text that of the first error
+     * @param type the class of the exception; empty if no code has thrown one
+     * @param place the line of the user's code; empty if it is unknown
+     * @param traceback that of the first error; empty if there is none
      * @param task the name of the first error's task
      * @param isVaried whether the other errors differ in their details, or in those of their task's name
      */
-    public record Cause(String text, String task, long count, boolean isVaried) {
+    public record Cause(
+            String text, String type, String place, String traceback, String task, long count, boolean isVaried) {
         /** The text for a task whose dependency has failed. */
         public static final String NOT_RUN = "Did not run, because a task that it needs has failed";
 
@@ -105,20 +109,25 @@ public record JobReport(
                 .thenComparing(cause -> cause.text.equals(NOT_RUN))
                 .thenComparingLong(cause -> -cause.count);
 
-        /** Equal for errors whose texts and tasks differ only in details: numbers, ids, paths and quoted values. */
+        /**
+         * Equal for errors with one class and one line. Without a line, it is equal for errors whose texts and tasks
+         * differ only in details: numbers, ids, paths and quoted values.
+         */
         public String key() {
+            if (!place.isEmpty()) return type + " " + place;
             return DETAILS.matcher(task).replaceAll("#") + "\n"
                     + DETAILS.matcher(text).replaceAll("#");
         }
 
         public Cause plus(Cause other) {
             boolean differs = !text.equals(other.text) || !task.equals(other.task);
-            return new Cause(text, task, count + other.count, isVaried || other.isVaried || differs);
+            return new Cause(
+                    text, type, place, traceback, task, count + other.count, isVaried || other.isVaried || differs);
         }
 
         /** Stands for errors that have no row of their own. */
         public static Cause others(long count) {
-            return new Cause(OTHERS, OTHERS, count, false);
+            return new Cause(OTHERS, "", "", "", OTHERS, count, false);
         }
 
         /** The main causes, the most frequent first, and then one row for all others. */

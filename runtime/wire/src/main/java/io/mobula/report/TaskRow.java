@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param millis the time since it started to run or wait, or its duration if it has ended; empty if unknown
  * @param endedEpochMillis empty if it has not ended
  * @param error the class and the beginning of the message of a failed task's exception
+ * @param place the line of the user's code in which the task has failed
  */
 public record TaskRow(
         String id,
@@ -21,7 +22,8 @@ public record TaskRow(
         State state,
         Optional<Long> millis,
         Optional<Long> endedEpochMillis,
-        Optional<String> error) {
+        Optional<String> error,
+        Optional<String> place) {
     public enum State {
         RUNNING(1),
         /** Waits for a slot. */

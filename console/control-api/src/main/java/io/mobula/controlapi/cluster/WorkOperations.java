@@ -44,7 +44,8 @@ public record WorkOperations(ClusterReads reads) implements Operations {
             Optional<String> actor,
             Optional<Long> durationMillis,
             Optional<Instant> ended,
-            Optional<String> error) {
+            Optional<String> error,
+            Optional<String> place) {
         static Task of(TaskRow row) {
             return new Task(
                     row.id(),
@@ -56,7 +57,8 @@ public record WorkOperations(ClusterReads reads) implements Operations {
                     row.actor(),
                     row.millis(),
                     row.endedEpochMillis().map(Instant::ofEpochMilli),
-                    row.error());
+                    row.error(),
+                    row.place());
         }
     }
 

@@ -766,18 +766,21 @@ components:
             remedy: { type: string }
         errors:
           description: >-
-            The most frequent causes first, and then the tasks that did not run. Errors have one cause if their texts and
-            the names of their tasks differ only in numbers, ids, paths and quoted values. An exception counts in each
-            attempt.
+            The most frequent causes first, and then the tasks that did not run. Errors have one cause if they have one
+            class and one line. Without a line, their texts and the names of their tasks may differ only in numbers, ids,
+            paths and quoted values. An exception counts in each attempt.
           type: array
           items:
             type: object
-            required: [text, task, count, isVaried]
+            required: [text, type, place, traceback, task, count, isVaried]
             properties:
               text: { type: string, description: One of the errors. }
+              type: { type: string, description: "The class of the exception, and that of its innermost cause. Empty if no code has thrown one." }
+              place: { type: string, description: "The innermost line of the user's code, such as `clean.py:12`. Empty if it is unknown." }
+              traceback: { type: string, description: "That of this error, without Mobula's frames. Empty if there is none." }
               task: { type: string, description: The name of its task. }
               count: { type: integer, format: int64 }
-              isVaried: { type: boolean, description: Whether the other errors differ in such details. }
+              isVaried: { type: boolean, description: Whether the other errors differ in their text or their task. }
         slowest:
           description: By their time without waits, with those that still run.
           type: array
@@ -866,6 +869,7 @@ components:
         durationMillis: { type: integer, format: int64, description: "The time in this state, or the running time of an ended task." }
         ended: { type: string, format: date-time }
         error: { type: string, description: "The class and the beginning of the message of a failed task's exception, with secrets masked." }
+        place: { type: string, description: "The line of the user's code in which the task has failed. The job's progress has the traceback." }
     TaskPage:
       type: object
       required: [items, total, silent]

@@ -95,7 +95,11 @@ class JobProgressClusterIT {
     }
 
     private static int wrap(String reason) {
-        throw new IllegalStateException("cannot load", new RuntimeException("between", new IOException(reason)));
+        throw new IllegalStateException(
+                "cannot load",
+                new RuntimeException(
+                        "between",
+                        reason.equals("no access") ? new SecurityException(reason) : new IOException(reason)));
     }
 
     @Test
@@ -109,8 +113,39 @@ class JobProgressClusterIT {
                 driverOf("wrapped"),
                 found -> found.get("errors").size() == 2
                         && found.at("/errors/0/count").asInt(0) == 2);
-        String wrapper = "java.lang.IllegalStateException: cannot load; caused by java.io.IOException: ";
-        assertEquals(Map.of(wrapper + "disk full", 2, wrapper + "no access", 1), errors(job));
+        String wrapper = "java.lang.IllegalStateException: cannot load; caused by ";
+        assertEquals(
+                Map.of(
+                        wrapper + "java.io.IOException: disk full",
+                        2,
+                        wrapper + "java.lang.SecurityException: no access",
+                        1),
+                errors(job));
+    }
+
+    private static int parse(String text) {
+        return Integer.parseInt(text);
+    }
+
+    @Test
+    void aFailedTaskAndAFailedItemNameTheLineOfTheUser() {
+        int line = assertThrows(NumberFormatException.class, () -> parse("a"))
+                .getStackTrace()[3]
+                .getLineNumber();
+        try (Mobula mobula = node.connect()) {
+            assertThrows(MobulaException.class, mobula.task().name("parse").submit(() -> parse("b"))::get);
+            assertThrows(MobulaException.class, () -> mobula.map(List.of("1", "c"), text -> parse(text)));
+        }
+        String driver = driverOf("parse");
+        JsonNode job = await(driver, found -> found.at("/errors/0/count").asInt(0) == 2);
+        assertEquals(2, job.at("/tasks/failed").asInt());
+        String place = "JobProgressClusterIT.java:" + line;
+        assertEquals(place, job.at("/errors/0/place").asString());
+        String traceback = job.at("/errors/0/traceback").asString();
+        assertTrue(traceback.contains("(" + place + ")") && !traceback.contains("io.mobula.session"), traceback);
+        JsonNode failed =
+                node.api().get("/api/v1/tasks?state=FAILED&job=" + driver).ok();
+        assertEquals(place, failed.at("/items/0/place").asString(), failed::toString);
     }
 
     @Test

@@ -77,7 +77,9 @@ public sealed interface Message {
 
     /** An exception for a caller in Python. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Raised(long call, boolean isRetried, String summary, byte[] pickle) implements End {}
+    record Raised(
+            long call, boolean isRetried, String summary, String type, String place, String traceback, byte[] pickle)
+            implements End {}
 
     /** An exception for a caller in Java. Without a code, it is Java's own: the one with the number {@code cause}. */
     record Failed(

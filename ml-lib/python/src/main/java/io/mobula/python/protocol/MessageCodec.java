@@ -45,7 +45,8 @@ record MessageCodec(HeldObjects held) {
             case "Abandon" -> new Message.Abandon(in.number());
             case "Waits" -> new Message.Waits(in.number(), in.flag());
             case "Returned" -> new Message.Returned(in.number(), values(in), in.number());
-            case "Raised" -> new Message.Raised(in.number(), in.flag(), in.text(), in.bytes());
+            case "Raised" ->
+                new Message.Raised(in.number(), in.flag(), in.text(), in.text(), in.text(), in.text(), in.bytes());
             case "Failed" ->
                 new Message.Failed(
                         in.number(),

@@ -5,6 +5,7 @@ import io.mobula.api.CancelMode;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.ObjectStream;
 import io.mobula.api.TaskBuilder;
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.api.spi.MapProgress;
 import io.mobula.api.spi.Providers;
 import io.mobula.python.protocol.Message;
@@ -49,7 +50,12 @@ record Orders(Peer peer) {
 
     private List<?> reportMap(AskedValues in) {
         var map = new MapProgress(
-                in.number(), in.text(), in.number(), in.optional(Long.class), in.flag(), in.optional(String.class));
+                in.number(),
+                in.text(),
+                in.number(),
+                in.optional(Long.class),
+                in.flag(),
+                in.flag() ? Optional.of(ErrorTrace.of(in.text(), in.text(), in.text(), in.text())) : Optional.empty());
         Providers.get().reportMap(peer.scope().session(), map);
         return List.of();
     }

@@ -1,22 +1,31 @@
 package io.mobula.python.remote;
 
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.python.protocol.Message;
+import org.jspecify.annotations.Nullable;
 
 /** Carries the exception of a remote function to the Python code that gets its result. */
-public class RaisedException extends RuntimeException {
+public class RaisedException extends RuntimeException implements ErrorTrace.Foreign {
     private static final long serialVersionUID = 1L;
 
     private final byte[] pickle;
 
-    RaisedException(String summary, byte[] pickle) {
-        super(summary, null, false, false);
-        this.pickle = pickle;
+    /** Only the worker's executor needs it. Callers find the traceback in the pickle. */
+    private final transient @Nullable ErrorTrace trace;
+
+    RaisedException(Message.Raised raised) {
+        super(raised.summary(), null, false, false);
+        this.pickle = raised.pickle();
+        this.trace = ErrorTrace.of(raised.summary(), raised.type(), raised.place(), raised.traceback());
     }
 
     public static RaisedException of(Message.Raised raised) {
-        return raised.isRetried()
-                ? new Retryable(raised.summary(), raised.pickle())
-                : new RaisedException(raised.summary(), raised.pickle());
+        return raised.isRetried() ? new Retryable(raised) : new RaisedException(raised);
+    }
+
+    @Override
+    public ErrorTrace trace() {
+        return trace != null ? trace : ErrorTrace.of(toString(), "", "", "");
     }
 
     public byte[] pickle() {
@@ -27,8 +36,8 @@ public class RaisedException extends RuntimeException {
     static final class Retryable extends RaisedException {
         private static final long serialVersionUID = 1L;
 
-        Retryable(String summary, byte[] pickle) {
-            super(summary, pickle);
+        Retryable(Message.Raised raised) {
+            super(raised);
         }
     }
 

@@ -48,7 +48,9 @@ public record WatchReport(Console console, ZoneId zone) {
         print(table, found, ListKind.TASKS);
         if (found.rows().stream().allMatch(task -> task.error().isEmpty())) return;
         for (TaskRow task : found.rows())
-            task.error().ifPresent(error -> console.line("  " + brief(task.id()) + " failed: " + error));
+            task.error()
+                    .ifPresent(error -> console.line("  " + brief(task.id()) + " failed"
+                            + task.place().map(" at "::concat).orElse("") + ": " + error));
         console.line("");
     }
 

@@ -32,7 +32,8 @@ class WatchReportTest {
     private static TaskRow task(
             String id, String name, TaskRow.State state, Optional<Long> millis, Optional<Long> ended) {
         Optional<String> error = Optional.of("java.io.IOException: no disk").filter(_ -> state == TaskRow.State.FAILED);
-        return new TaskRow(id, name, "driver-12", "node-1", Optional.empty(), 1, state, millis, ended, error);
+        return new TaskRow(
+                id, name, "driver-12", "node-1", Optional.empty(), 1, state, millis, ended, error, Optional.empty());
     }
 
     private void shows(String expected) {

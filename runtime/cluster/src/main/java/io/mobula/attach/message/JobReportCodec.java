@@ -24,6 +24,9 @@ final class JobReportCodec {
         for (JobReport.Cause cause : report.errors())
             proto.addErrors(JobReportProto.Cause.newBuilder()
                     .setText(cause.text())
+                    .setType(cause.type())
+                    .setPlace(cause.place())
+                    .setTraceback(cause.traceback())
                     .setTask(cause.task())
                     .setCount(cause.count())
                     .setIsVaried(cause.isVaried()));

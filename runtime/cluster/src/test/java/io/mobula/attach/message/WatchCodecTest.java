@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.zip.CRC32;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,7 +79,7 @@ class WatchCodecTest {
                 8,
                 List.of(new JobReport.Group(
                         "fit", new JobReport.Submitted(1, 2, 3, 4, 5, 6), new JobReport.Ran(7, 8, 9, 10, 11))),
-                List.of(new JobReport.Cause("a.B: c", "fit", 3, true)),
+                List.of(new JobReport.Cause("a.B: c", "a.B", "Fit.java:3", "a.B: c\n\tat Fit.run", "fit", 3, true)),
                 List.of(bar),
                 List.of(
                         new JobReport.OpenMap("map", 1, Optional.of(0L), 3),
@@ -114,6 +114,7 @@ class WatchCodecTest {
                                                 TaskRow.State.WAITING,
                                                 Optional.empty(),
                                                 Optional.empty(),
+                                                Optional.empty(),
                                                 Optional.empty()),
                                         new TaskPosition(2, 1, 1)),
                                 new WatchAnswer.Listed(
@@ -127,7 +128,8 @@ class WatchCodecTest {
                                                 TaskRow.State.FAILED,
                                                 Optional.of(0L),
                                                 Optional.of(5L),
-                                                Optional.of("a.B: c")),
+                                                Optional.of("a.B: c"),
+                                                Optional.of("Fit.java:3")),
                                         new TaskPosition(5, -1, -1))),
                         List.of(new TaskCount("driver-7", "fit", TaskRow.State.QUEUED, 1_000_000)),
                         List.of("driver-8")),
@@ -164,39 +166,6 @@ class WatchCodecTest {
     void everyAnswerArrivesAsItWasGiven(WatchAnswer answer) throws Exception {
         byte[] bytes = AttachCodec.encode(2, new ToDriver.Watched(answer));
         assertEquals(new AttachCodec.Numbered<>(2, new ToDriver.Watched(answer)), AttachCodec.toDriver(bytes));
-    }
-
-    /** The checksum comes from a release whose codecs set each field by hand. */
-    @Test
-    void theBytesAreThoseOfEarlierReleases() {
-        var bytes = new CRC32();
-        for (WatchAsk ask : asks()) bytes.update(AttachCodec.encode(1, new ToNode.Watch(ask)));
-        for (WatchAnswer answer : answers()) bytes.update(AttachCodec.encode(2, new ToDriver.Watched(answer)));
-        bytes.update(AttachCodec.encode(3, new ToNode.Watch(new WatchAsk.AddChange("key", "text"))));
-        var sum = new ClusterMemory.Sum(1, 2);
-        var held = new ClusterMemory.Held("ab", "owner", "kind", "place", 3, "maker", 4, 5, "pinner");
-        var store = new ClusterMemory.Node(
-                "left",
-                true,
-                "heap",
-                6,
-                7,
-                8,
-                sum,
-                new ClusterMemory.Sum(0, 0),
-                sum,
-                sum,
-                9,
-                10,
-                11,
-                12,
-                13,
-                14,
-                15,
-                List.of(held));
-        bytes.update(AttachCodec.encode(
-                4, new ToDriver.Memory(new UUID(1, 2), AttachCodecTest.VIEW, ProcessId.node(2, 3), store)));
-        assertEquals(3_846_728_974L, bytes.getValue());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.mobula.core.message;
 
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
@@ -20,15 +21,15 @@ public sealed interface Failure {
      *
      * @param error the encoded exception
      * @param types class names of the exception and its superclasses, nearest first, for retry rules
-     * @param summary the exception's class and message for lists of tasks. It does not travel, so only the host has it
+     * @param trace the exception for lists of tasks. It does not travel, so only the host has it
      */
-    record Application(Value error, List<String> types, String summary) implements Failure {
+    record Application(Value error, List<String> types, ErrorTrace trace) implements Failure {
         public Application {
             types = List.copyOf(types);
         }
 
         public Application(Value error, List<String> types) {
-            this(error, types, "");
+            this(error, types, ErrorTrace.ofText(""));
         }
     }
 

@@ -2,8 +2,8 @@ package io.mobula.session.value;
 
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.RemoteCause;
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.api.spi.PrintableError;
-import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.Stacks;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.Failure;
@@ -16,8 +16,6 @@ import io.mobula.wire.EncodedWork;
 import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.ValueCodec;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Encodes and decodes the exceptions of user code. One that is too large or cannot be encoded travels as a {@link RemoteCause}. */
 public record ExceptionCodec(ValueCodec codec) {
@@ -28,11 +26,6 @@ public record ExceptionCodec(ValueCodec codec) {
     /** The largest exception in a message. An exception may hold large values of the failed task. */
     private static final int MOST_THROWN_BYTES = 16 << 20;
 
-    private static final int MOST_SUMMARY_CHARS = 500;
-
-    /** Causes may form a cycle. */
-    private static final int MAX_CAUSES = 20;
-
     Failure.Application encode(Thrown thrown, JobRuntime runtime) {
         Encoded encoded;
         try {
@@ -42,7 +35,7 @@ public record ExceptionCodec(ValueCodec codec) {
         } catch (RuntimeException | Error unshippable) { // the exception's own code runs while it is encoded
             encoded = encode(runtime, thrown, RemoteCauses.of(thrown.error()));
         }
-        return new Failure.Application(encoded, SharedPayloads.types(thrown.error()), summary(thrown.error()));
+        return new Failure.Application(encoded, SharedPayloads.types(thrown.error()), ErrorTrace.of(thrown.error()));
     }
 
     Opaque encodeForDirectory(Thrown thrown) {
@@ -70,33 +63,8 @@ public record ExceptionCodec(ValueCodec codec) {
         var codec = new ValueCodec(ExceptionCodec.class.getClassLoader());
         Throwable error = cause instanceof MobulaException worded ? worded : RemoteCauses.of(cause);
         Object[] parts = {((EncodedWork) task.push.work()).name(), node, task.push.attempt(), error};
-        return new Failure.Application(codec.encode(parts, RefsPort.NONE), SharedPayloads.types(cause), summary(cause));
-    }
-
-    /** The exception, and its innermost cause unless the message repeats that. */
-    private static String summary(Throwable error) {
-        String own = line(error);
-        String root = Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .reduce((_, inner) -> inner)
-                .map(ExceptionCodec::line)
-                .orElseThrow();
-        return own.contains(root) ? own : own + "; caused by " + root;
-    }
-
-    /** The class and the beginning of the message, on one line and without secrets. */
-    private static String line(Throwable error) {
-        String message;
-        try {
-            message = Objects.requireNonNullElse(error.getMessage(), "");
-        } catch (RuntimeException | StackOverflowError ofItsOwnCode) {
-            message = "";
-        }
-        String masked = SecretMask.ofProcess().apply(message);
-        String line = masked.substring(0, Math.min(masked.length(), MOST_SUMMARY_CHARS))
-                .strip()
-                .replaceAll("\\s+", " ");
-        return error.getClass().getName() + (line.isEmpty() ? "" : ": " + line);
+        return new Failure.Application(
+                codec.encode(parts, RefsPort.NONE), SharedPayloads.types(cause), ErrorTrace.of(cause));
     }
 
     /** The failure of an actor's factory whose job's code cannot be loaded here. */
