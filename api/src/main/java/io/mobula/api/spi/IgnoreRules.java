@@ -62,6 +62,9 @@ public abstract class IgnoreRules {
     /** Judges a direct entry of the folder, which need not exist. */
     public abstract Verdict judge(Path entry, boolean isFolder);
 
+    /** Whether a line of {@code .mobulaignore} spells the entry's name to send it, as {@code !/data/} does. */
+    public abstract boolean isSentByName(Path entry, boolean isFolder);
+
     public final boolean ignoresFolder(Path folder) {
         return judge(folder, true) != Verdict.TRAVELS;
     }

@@ -19,6 +19,11 @@ sealed interface Selection {
 
     Choice choose(Path entry, FileKind kind);
 
+    /** Whether the user has asked for this entry by its name. */
+    default boolean isSentByName(Path entry, FileKind kind) {
+        return false;
+    }
+
     /** The selection for one of these entries. */
     Selection within(Path folder) throws IOException;
 
@@ -64,16 +69,22 @@ sealed interface Selection {
         }
 
         @Override
+        public boolean isSentByName(Path entry, FileKind kind) {
+            return rules.isSentByName(entry, kind == FileKind.FOLDER);
+        }
+
+        @Override
         public Selection within(Path folder) throws IOException {
             return new ByRules(rules.within(folder));
         }
     }
 
-    /** For a folder that holds much more than one program, such as the home folder. Only modules and packages travel. */
+    /** For a folder that holds much more than one program, such as the home folder. Only modules, packages and the paths that the user names travel. */
     record OnlyCode(Selection usual) implements Selection {
         @Override
         public Choice choose(Path entry, FileKind kind) {
             Choice choice = usual.choose(entry, kind);
+            if (usual.isSentByName(entry, kind)) return choice;
             if (choice == Choice.SKIP || String.valueOf(entry.getFileName()).startsWith(".")) return Choice.SKIP;
             return entry.toString().endsWith(".py") || isPackage(entry) ? choice : Choice.WITHHOLD;
         }
@@ -84,7 +95,9 @@ sealed interface Selection {
 
         @Override
         public Selection within(Path folder) throws IOException {
-            return isPackage(folder) ? usual.within(folder) : new OnlyCode(usual.within(folder));
+            return isPackage(folder) || usual.isSentByName(folder, FileKind.FOLDER)
+                    ? usual.within(folder)
+                    : new OnlyCode(usual.within(folder));
         }
     }
 }

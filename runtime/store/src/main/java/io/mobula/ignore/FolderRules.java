@@ -41,7 +41,7 @@ public final class FolderRules extends IgnoreRules {
     public static final class Service implements Reader {
         @Override
         public IgnoreRules above(Path project) throws IOException {
-            return around(project, System.getenv());
+            return LinkRules.around(project, System.getenv());
         }
     }
 
@@ -54,7 +54,7 @@ public final class FolderRules extends IgnoreRules {
 
     /** The rules for the entries of a project. */
     public static IgnoreRules of(Path project) throws IOException {
-        return around(project, System.getenv()).within(project);
+        return LinkRules.around(project, System.getenv()).within(project);
     }
 
     /** The same as {@code of(project).withoutGit()}, but it reads less. */
@@ -114,6 +114,11 @@ public final class FolderRules extends IgnoreRules {
         return git.map(view -> view.withAllIgnored(!isSent && view.isNamed(folder, path, true)));
     }
 
+    /** The same rules, but each entry needs consent. */
+    FolderRules allPrivate() {
+        return new FolderRules(place, ownLists, git, State.PRIVATE);
+    }
+
     @Override
     public FolderRules withoutGit() {
         return new FolderRules(place, ownLists, Optional.empty(), state == State.PRIVATE ? State.OPEN : state);
@@ -135,6 +140,13 @@ public final class FolderRules extends IgnoreRules {
                 || (own.isEmpty() && git.get().ignores(entry, path, isFolder))
                 || (!isFolder && isCopyOfPrivate(entry, name) && !git.get().tracks(path));
         return isPrivate ? Verdict.NEEDS_CONSENT : Verdict.TRAVELS;
+    }
+
+    @Override
+    public boolean isSentByName(Path entry, boolean isFolder) {
+        return PatternList.decisive(ownLists, place + entry.getFileName(), isFolder)
+                .filter(line -> line.isException() && line.spellsName())
+                .isPresent();
     }
 
     private boolean isCopyOfPrivate(Path file, String name) {

@@ -19,7 +19,7 @@ final class KnownNames {
     static final PatternList SECRETS = PatternList.of("", words("""
             .env .env.* *.env .envrc .envrc.*
             .netrc _netrc .git-credentials .pypirc .npmrc .pgpass .my.cnf .htpasswd .vault-token
-            .aws/ .azure/ .gnupg/ .kube/ .ssh/ .boto .s3cfg .databrickscfg kubeconfig kaggle.json *.tfstate
+            .aws/ .azure/ .docker/ .gnupg/ .kube/ .ssh/ .boto .s3cfg .databrickscfg kubeconfig kaggle.json *.tfstate
             credentials.json *-credentials.json *_credentials.json client_secret*.json token.json
             service-account*.json service_account*.json secrets.json secrets.toml secrets.yaml secrets.yml
             id_rsa id_dsa id_ecdsa id_ecdsa_sk id_ed25519 id_ed25519_sk *.key *.pem *.p12 *.pfx *.ppk *.jks *.keystore

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,32 @@ class FolderRulesTest extends Projects {
         write("p/.mobulaignore", "notes.txt");
         assertEquals(setOf(secret), files("p", NEEDS_CONSENT));
         assertEquals(setOf(plain), files("p", TRAVELS));
+    }
+
+    @Test
+    void aLinkThatLeavesTheProjectIsAsPrivateAsItsTarget() throws IOException, InterruptedException {
+        create("away", ".env .ssh/config .aws/credentials plain.txt");
+        create("other", "lib/o.txt lib/code.py");
+        write("other/.gitignore", "*.txt");
+        git("other", "init", "-q");
+        create("repo", "private/deep/up.txt hidden.yml open.yml");
+        write("repo/.gitignore", "private/\nhidden.yml");
+        git("repo", "init", "-q");
+        write("repo/app/.mobulaignore", "!/wanted");
+        for (String link : List.of(
+                "env away/.env",
+                "ssh away/.ssh/config",
+                "aws away/.aws",
+                "plain away/plain.txt",
+                "lib other/lib",
+                "deep repo/private/deep",
+                "hidden repo/hidden.yml",
+                "open repo/open.yml",
+                "wanted repo/private")) {
+            String[] words = link.split(" ", -1);
+            Files.createSymbolicLink(home.resolve("repo/app").resolve(words[0]), home.resolve(words[1]));
+        }
+        assertEquals(setOf(".mobulaignore plain lib/code.py open wanted/deep/up.txt"), files("repo/app", TRAVELS));
     }
 
     @Test

@@ -63,7 +63,7 @@ abstract class Projects {
     SortedSet<String> files(String folder, Verdict verdict) throws IOException {
         Path project = home.resolve(folder);
         var found = new TreeSet<String>();
-        collect(project, "", FolderRules.around(project, variables), verdict, found);
+        collect(project, "", LinkRules.around(project, variables), verdict, found);
         return found;
     }
 

@@ -11,7 +11,6 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.output.Printed;
 import io.mobula.output.Std;
-import io.mobula.report.ClusterMemory;
 import io.mobula.report.EndedTasks;
 import io.mobula.report.JobHistory;
 import io.mobula.report.JobReport;
@@ -36,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
