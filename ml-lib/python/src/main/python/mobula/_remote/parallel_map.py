@@ -98,7 +98,9 @@ class ParallelMap:
     def _report(self, *, has_ended: bool) -> None:
         """Tells the dashboard how far the map is."""
         name = self._task.__name__
-        self._connection.tell("map", self._id, name, self._done, self._total, has_ended, bool(self._failure), *self._failure)
+        self._connection.tell(
+            "map", self._id, name, self._done, self._total, has_ended, bool(self._failure), *self._failure
+        )
 
     def _exchange_news(self) -> None:
         """Reports the progress, and counts the slots of the nodes."""

@@ -29,8 +29,7 @@ final class LinkRules extends IgnoreRules {
 
     static LinkRules around(Path project, Map<String, String> variables) throws IOException {
         Path real = Files.exists(project) ? project.toRealPath() : project.toAbsolutePath();
-        return new LinkRules(
-                new Project(real, variables), FolderRules.around(real, variables), Optional.empty());
+        return new LinkRules(new Project(real, variables), FolderRules.around(real, variables), Optional.empty());
     }
 
     @Override
@@ -38,9 +37,8 @@ final class LinkRules extends IgnoreRules {
         Optional<Path> target = targetOutside(folder);
         if (target.isPresent() && isPrivate(target.get()) && !here.isSentByName(folder, true))
             return new LinkRules(project, here.within(folder).allPrivate(), Optional.empty());
-        Optional<FolderRules> outer = target.isEmpty()
-                ? atTarget
-                : Optional.of(FolderRules.around(target.get(), project.variables));
+        Optional<FolderRules> outer =
+                target.isEmpty() ? atTarget : Optional.of(FolderRules.around(target.get(), project.variables));
         return new LinkRules(
                 project,
                 here.within(folder),

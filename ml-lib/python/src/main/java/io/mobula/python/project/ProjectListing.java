@@ -111,7 +111,9 @@ final class ProjectListing {
             IgnoreRules.Verdict verdict = rules.judge(entry, isFolder);
             if (verdict == IgnoreRules.Verdict.EXCLUDED || !(isFolder || Files.isRegularFile(entry))) continue;
             boolean isPrivate = verdict == IgnoreRules.Verdict.NEEDS_CONSENT;
-            boolean isOther = isCrowded && !(isFolder ? isPackage(entry) : name.endsWith(".py")) && !rules.isSentByName(entry, isFolder);
+            boolean isOther = isCrowded
+                    && !(isFolder ? isPackage(entry) : name.endsWith(".py"))
+                    && !rules.isSentByName(entry, isFolder);
             if (!isFolder) add(entry, isPrivate || isOther);
             else if (kind == Kind.OF_PROGRAM) addOrShare(entry, rules, isPrivate, limit);
             else if (isPrivate || isOther) add(entry, true);
