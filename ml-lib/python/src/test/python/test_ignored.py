@@ -51,7 +51,7 @@ def run(project, request):
 )
 def test_a_search_for_an_ignored_path_fails_with_the_remedy(run, code, path):
     last = run(code).stderr.splitlines()[-1]
-    assert f"looks for {path}, which was not sent" in last
+    assert f"looks for {path}, which was not sent" in last or f"lists the folder of {path}, which was not" in last
     assert f"!/{path} sends it" in last
 
 

@@ -55,7 +55,7 @@ def guard(folder: str) -> None:
 
 
 def guard_paths(folder: str, entries: list[str], remedy: str | None) -> None:
-    """Without a remedy, the error names the line of `.mobulaignore` that sends a path."""
+    """The remedy says how to give consent. A project that was packed without its program has none."""
     global _remedy
     _remedy = remedy
     if not _paths:
@@ -102,11 +102,11 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
         if is_missing and is_beside and not _remedy and _holds_code(folder, names[:-1]):
             _note_gap(path)
         elif is_missing or (searches and _is_empty_stand_in(folder + path)):
-            raise _not_sent(path)
+            raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
 
 
-def _not_sent(path: str) -> IgnoredFileError:
-    return IgnoredFileError(f"The code looks for {path}, which was not sent{_advice(path)}")
+def _not_sent(path: str, deed: str = "looks for") -> IgnoredFileError:
+    return IgnoredFileError(f"The code {deed} {path}, which was not sent{_advice(path)}")
 
 
 def _kind_of(wanted: str) -> presence.Kind | None:
@@ -117,7 +117,7 @@ def _kind_of(wanted: str) -> presence.Kind | None:
             continue
         if parts != names:
             if path.endswith("/") and _may_have_suffix(folder + path, wanted):
-                raise _not_sent(path)
+                raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
         elif not path.endswith("/"):
             _claimed.add(folder + path)
             return "file"
@@ -143,7 +143,7 @@ def _note_removal(removed: Any) -> None:
         wanted = os.path.abspath(os.fsdecode(removed))
         for _, path, folder in _candidates("open", wanted):
             if wanted == folder + path and _lacks_in_claimed(wanted, wanted):
-                raise _not_sent(path)
+                raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
             if f"{wanted}/".startswith(f"{folder}{path.rstrip('/')}/") and not os.path.islink(wanted):
                 _cleared.add(os.path.realpath(wanted))
 
@@ -172,10 +172,8 @@ def _list_with_ignored_files(plain: Callable[[Any], list[Any]], path: Any = None
 
 
 def _advice(path: str) -> str:
-    without = f"the line /{path} lets the code run without it"
-    if _remedy:
-        return f". {_remedy}. In .mobulaignore, {without}"
-    return f" because Git ignores it or it may be private. In .mobulaignore, the line !/{path} sends it, and {without}"
+    lines = f"In .mobulaignore, the line !/{path} sends it, and the line /{path} lets the code run without it"
+    return f". {lines}. {_remedy}" if _remedy else f" because Git ignores it or it may be private. {lines}"
 
 
 def _is_empty_stand_in(folder: str) -> bool:

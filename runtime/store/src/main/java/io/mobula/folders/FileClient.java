@@ -283,8 +283,9 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         String path = PrintableText.of(own.placeholderUses().lastPath());
         throw new JobException(
                 ErrorCode.FILES_NOT_SENT,
-                "Work on " + welcome.getNode() + " has used " + path + ", which was not sent. " + remedy() + ". In "
-                        + IgnoreRules.OWN_FILE + ", the line /" + path + " lets the work run without it",
+                "Work on " + welcome.getNode() + " has used " + path + ", which was not sent. In "
+                        + IgnoreRules.OWN_FILE + ", the line !/" + path + " sends it, and the line /" + path
+                        + " lets the work run without it. " + remedy(),
                 thrown);
     }
 

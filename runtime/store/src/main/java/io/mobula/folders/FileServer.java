@@ -7,6 +7,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.EachNode;
 import io.mobula.api.spi.FileOffer;
+import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.SubmittedFolder;
@@ -360,7 +361,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
                 .filter(noted::add)
                 .toList();
         if (paths.isEmpty()) return;
-        settings.notes.accept("These paths stay on this machine: " + listed(paths) + ". " + settings.folder.remedy());
+        settings.notes.accept("These paths stay on this machine: " + listed(paths)
+                + ". To send one, name it after a ! in " + IgnoreRules.OWN_FILE + ". " + settings.folder.remedy());
     }
 
     private static String listed(List<String> paths) {

@@ -2,6 +2,7 @@ package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.mobula.api.spi.IgnoreRules;
 import io.mobula.folders.proto.Change;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
@@ -32,7 +33,8 @@ final class Obstacles {
     }
 
     static String notSent(String remedy) {
-        return "the program has another version, which was not sent. Delete that one, or send it. " + remedy;
+        return "the program has its own version, which was not sent. To send it, name it after a ! in "
+                + IgnoreRules.OWN_FILE + ". To replace it, first move it away. " + remedy;
     }
 
     /** The later writes to a deleted file would be lost. The other open files may belong to it, as its index or log. */

@@ -61,7 +61,7 @@ public record OfferedFolder(Path root, Optional<Consent> consent) {
     String remedy() {
         return ProgramRoot.isShared(root)
                 ? "Only code is sent from " + root + ", so give the program a folder of its own"
-                : "To send private files and values, put the line '" + Consent.LINE + "' into "
+                : "To send all private files and values, put the line '" + Consent.LINE + "' into "
                         + root.resolve(Consent.FILE);
     }
 
