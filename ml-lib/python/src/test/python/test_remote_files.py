@@ -514,11 +514,13 @@ def test_the_work_of_an_upload_reads_its_large_files(run):
 
         if __name__ == "__main__":
             pathlib.Path("scripts/data/big").write_bytes(bytes(70 << 20))
-            run = mobula.connect().start(weigh)
+            run = mobula.connect().start_file("scripts/weigh.yaml")
             run.signal("go")
             print(*run.result())
     """
-    ended = run({"scripts/main.py": script, "scripts/data/big": "", "scripts/.mobulaignore": "!/data/"}, "")
+    file = "name: weigh\nsteps: {inner: {workflow: 'main:weigh'}}\nresult: ${{ steps.inner }}"
+    files = {"main.py": script, "weigh.yaml": file, "data/big": "", ".mobulaignore": "!/data/"}
+    ended = run({f"scripts/{name}": text for name, text in files.items()}, "")
     assert ended.stdout == "70 70\n", ended.stderr
 
 

@@ -37,7 +37,7 @@ class JupyterProcessIT {
             builder.command().addAll(List.of(SOURCES + "/test/python/in_kernel.py", cells));
             builder.environment().put("PYTHONDONTWRITEBYTECODE", "1");
             builder.environment().put("PYTHONPATH", SOURCES + "/main/python");
-            builder.environment().put("MOBULA_ADDRESS", node.address());
+            builder.environment().put("MOBULA_ADDRESS", node.api().uri().toString());
             builder.environment().put("MOBULA_TOKEN", node.api().token());
             Process program = builder.start();
             try {
