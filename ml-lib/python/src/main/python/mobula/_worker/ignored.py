@@ -117,7 +117,7 @@ def _kind_of(wanted: str) -> presence.Kind | None:
             continue
         if parts != names:
             if path.endswith("/") and _may_have_suffix(folder + path, wanted):
-                raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
+                raise _not_sent(path)
         elif not path.endswith("/"):
             _claimed.add(folder + path)
             return "file"
@@ -143,7 +143,7 @@ def _note_removal(removed: Any) -> None:
         wanted = os.path.abspath(os.fsdecode(removed))
         for _, path, folder in _candidates("open", wanted):
             if wanted == folder + path and _lacks_in_claimed(wanted, wanted):
-                raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
+                raise _not_sent(path)
             if f"{wanted}/".startswith(f"{folder}{path.rstrip('/')}/") and not os.path.islink(wanted):
                 _cleared.add(os.path.realpath(wanted))
 
