@@ -60,7 +60,6 @@ public final class GraphBlock extends GraphPolicies<GraphBlock> {
         Optional<Subgraph> failed = onFailure.map(handler ->
                 graph.subgraph(options.name() + "!onFailure", () -> handler.apply(graph.parameter("failure"))));
         Optional<Subgraph> last = andFinally.map(handler -> graph.subgraph(options.name() + "!finally", handler.steps));
-        graph.approvals.addBlock(graph.id(options.name()), body.result());
         var parts = new ArrayList<>(List.of(body));
         failed.ifPresent(parts::add);
         last.ifPresent(parts::add);

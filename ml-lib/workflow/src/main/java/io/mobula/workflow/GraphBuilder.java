@@ -84,7 +84,7 @@ final class GraphBuilder {
                 graph.producers,
                 List.copyOf(graph.signals),
                 graph.fileSteps.byPath(),
-                graph.approvals.isAnswer(root.result()));
+                graph.approvals.summary(root.result()));
     }
 
     static GraphBuilder current() {
@@ -200,6 +200,9 @@ final class GraphBuilder {
         var uses = new Approvals.Uses(options.after().stream().map(this::idOf).toList(), read, tested, switched);
         if (fileSteps.is(id, FileSteps.Role.VALUE)) approvals.addValue(id, options, uses);
         else approvals.addStep(id, options, uses);
+        List<String> results = parts.stream().map(Subgraph::result).toList();
+        if (kind == Graph.Kind.BLOCK) approvals.addBlock(id, results.getFirst());
+        else if (!parts.isEmpty()) approvals.addGroup(id, results);
     }
 
     /** The nodes in {@code after}, and those that only a condition or the pool key reads. */
@@ -241,8 +244,12 @@ final class GraphBuilder {
                         constants,
                         dependencies.ofCases(),
                         dependencies.awaited(),
-                        (scope, ends) -> new NodeCall(scope, ends)
-                                .execute(options, guards.findRefused(id, scope, ends), action)));
+                        (scope, ends, onRefusal) -> {
+                            Optional<Value> result = new NodeCall(scope, ends, onRefusal)
+                                    .execute(options, guards.findRefused(id, ends), action);
+                            if (result.isPresent() && guards.refuses(id, scope, result.get())) onRefusal.run();
+                            return result;
+                        }));
         visible.put(id, kind.isPresent() ? Set.of(id) : sources);
         kind.ifPresent(shape -> {
             drawing.add(new Graph.Node(id, shape, List.copyOf(sources)));

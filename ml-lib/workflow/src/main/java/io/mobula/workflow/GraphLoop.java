@@ -4,7 +4,10 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.Fn;
 import io.mobula.run.exec.LocalSteps;
 import io.mobula.run.exec.Loops;
+import io.mobula.run.exec.Scope;
 import io.mobula.run.log.StepPaths;
+import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.Approvals;
 import io.mobula.workflow.graph.NodeOptions;
 import io.mobula.workflow.graph.Subgraph;
 import io.mobula.workflow.internal.Durations;
@@ -12,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -59,22 +63,31 @@ public final class GraphLoop<T extends @Nullable Object> extends GraphPolicies<G
         if (!pause.isZero()) GraphBuilder.noteSetting(options, "every", pause);
         GraphBuilder.noteCode(options, "first value and end", Arrays.asList(first, until));
         Subgraph round = graph.subgraph(options.name(), () -> steps.apply(graph.parameter("value")));
-        return graph.add(
-                options,
-                Graph.Kind.LOOP,
-                List.of(first),
-                List.of(round),
-                call -> Optional.of(Loops.run(
-                        call.scope(),
-                        call.value(first),
-                        atMost,
-                        carried -> until.isPresent() && call.apply(until.get(), carried),
-                        (scope, carried) -> {
-                            boolean isFirst = scope.path()
-                                    .equals(StepPaths.item(call.scope().path(), 0));
-                            if (!isFirst && !pause.isZero())
-                                LocalSteps.sleep(scope, StepPaths.pause(scope.path()), pause);
-                            return call.run(scope, round, List.of(carried)).orElse(carried);
-                        })));
+        Approvals approvals = graph.approvals; // the node must not keep the builder
+        String id = graph.id(options.name());
+        return graph.add(options, Graph.Kind.LOOP, List.of(first), List.of(round), call -> {
+            Scope loop = call.scope();
+            // Only the last round's approvals count. A replay leaves finished rounds out, so their refusal is recorded.
+            String entry = loop.path() + "!refused";
+            var wasRefused = new AtomicBoolean(approvals.isApproval(id)
+                    && LocalSteps.recall(loop, entry).map(Boolean::parseBoolean).orElse(false));
+            Value last = Loops.run(
+                    loop,
+                    call.value(first),
+                    atMost,
+                    carried -> until.isPresent() && call.apply(until.get(), carried),
+                    (scope, carried) -> {
+                        boolean isFirst = scope.path().equals(StepPaths.item(loop.path(), 0));
+                        if (!isFirst && !pause.isZero()) LocalSteps.sleep(scope, StepPaths.pause(scope.path()), pause);
+                        var isRefused = new AtomicBoolean();
+                        Optional<Value> next = new NodeCall(loop, call.ends(), () -> isRefused.set(true))
+                                .run(scope, round, List.of(carried));
+                        if (wasRefused.getAndSet(isRefused.get()) != isRefused.get())
+                            LocalSteps.remember(loop, entry, isRefused.toString());
+                        return next.orElse(carried);
+                    });
+            if (wasRefused.get()) call.onRefusal().run();
+            return Optional.of(last);
+        });
     }
 }

@@ -11,6 +11,7 @@ import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.partition.StoredPartition;
+import io.mobula.workflow.graph.Approvals;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.GraphExecution;
 import io.mobula.workflow.graph.NodeEnd;
@@ -31,7 +32,7 @@ record GraphProgram(
         GraphProducers producing,
         List<Signal<?>> signals,
         Map<String, FileStep> fileSteps,
-        boolean isApproval)
+        Optional<Approvals.Result> approval)
         implements WorkflowProgram {
     @Override
     public Fingerprint fingerprint() {
@@ -70,9 +71,14 @@ record GraphProgram(
 
     @Override
     public Value run(Scope scope, Value input) {
+        return run(scope, input, () -> {});
+    }
+
+    @Override
+    public Value run(Scope scope, Value input, Runnable onRefusal) {
         Scope own = partitioned(facts.mayReuseWork() ? ProducerScope.ofGraphWithReuse(scope) : scope);
         applySlice(own);
-        return GraphExecution.run(own, root, GraphProgram::noOuterNode, List.of(input))
+        return GraphExecution.run(own, root, GraphProgram::noOuterNode, List.of(input), onRefusal)
                 .orElse(Value.NOTHING);
     }
 

@@ -12,6 +12,7 @@ import io.mobula.run.exec.TaskStep;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
+import io.mobula.workflow.graph.Approvals;
 import io.mobula.workflow.graph.AssetFlow;
 import io.mobula.workflow.graph.NodeOptions;
 import io.mobula.workflow.graph.Subgraph;
@@ -162,7 +163,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         GraphBuilder graph = GraphBuilder.current();
         GraphBuilder.noteSetting(options, "signal", wait);
         graph.signals.add(wait.signal());
-        if (wait.signal().type() == Boolean.class) graph.approvals.add(graph.id(options.name()));
+        if (wait.signal().type() == Boolean.class)
+            graph.approvals.add(graph.id(options.name()), Approvals.Result.IS_ANSWER);
         return graph.keepsDecimals;
     }
 
@@ -171,8 +173,7 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
             Workflow<I, O> inner, Out<? extends I> input) {
         GraphBuilder graph = GraphBuilder.current();
         graph.signals.addAll(inner.program().signals());
-        if (inner.program() instanceof GraphProgram steps && steps.isApproval())
-            graph.approvals.add(graph.id(options.name()));
+        inner.program().approval().ifPresent(result -> graph.approvals.add(graph.id(options.name()), result));
         graph.fileSteps.addInner(options.name(), inner.program().fileSteps());
         graph.assets.addWorkflow(
                 graph.id(options.name()),
@@ -188,7 +189,8 @@ public final class GraphTask extends GraphPolicies<GraphTask> {
         return add(
                 Graph.Kind.WORKFLOW,
                 List.of(input),
-                call -> inner.program().run(producers.scopeOfWorkflow(id, call.scope()), call.value(input)));
+                call -> inner.program()
+                        .run(producers.scopeOfWorkflow(id, call.scope()), call.value(input), call.onRefusal()));
     }
 
     /** Runs the condition as a task, and then the steps of one side. */

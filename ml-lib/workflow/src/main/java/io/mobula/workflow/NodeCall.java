@@ -30,8 +30,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of a node: its scope, and the ends of the nodes that it may read. */
-record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
+/**
+ * One execution of a node: its scope, and the ends of the nodes that it may read.
+ *
+ * @param onRefusal notes that an approval within the node was not given
+ */
+record NodeCall(Scope scope, Function<String, NodeEnd> ends, Runnable onRefusal) {
     /**
      * Runs the action of a node with its pool key and files. Empty if the node's condition is false.
      *
@@ -64,7 +68,7 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
                 scope,
                 StepPaths.child(scope.path(), options.name()),
                 options.policy(),
-                inner -> action.apply(new NodeCall(inner, ends)));
+                inner -> action.apply(new NodeCall(inner, ends, onRefusal)));
     }
 
     @CanIgnoreReturnValue
@@ -74,18 +78,20 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends) {
 
     @CanIgnoreReturnValue
     Optional<Value> run(Scope inner, Subgraph steps, List<Value> arguments) {
-        return GraphExecution.run(inner, steps, ends, arguments);
+        return GraphExecution.run(inner, steps, ends, arguments, onRefusal);
     }
 
     /** The same call, with the text of this value as the pool key of its steps. */
     NodeCall withPoolKey(Out<?> key) {
         return new NodeCall(
-                scope.with(apply(text -> TaskOptions.ofPoolKey(Objects.toString(text, null)), value(key))), ends);
+                scope.with(apply(text -> TaskOptions.ofPoolKey(Objects.toString(text, null)), value(key))),
+                ends,
+                onRefusal);
     }
 
     /** The same call, whose steps read the files that this value names. */
     NodeCall withFile(Out<?> path) {
-        return new NodeCall(scope.with(apply(TaskOptions::ofFiles, value(path))), ends);
+        return new NodeCall(scope.with(apply(TaskOptions::ofFiles, value(path))), ends, onRefusal);
     }
 
     /** The result of another node. Fails if it has none, which a join rule may allow. */

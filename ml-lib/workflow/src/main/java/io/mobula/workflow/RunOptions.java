@@ -16,6 +16,7 @@ import io.mobula.run.log.FileStep;
 import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.workflow.graph.Approvals;
 import io.mobula.workflow.graph.SlicePlan;
 import java.io.Serializable;
 import java.util.List;
@@ -104,14 +105,24 @@ record RunOptions(
         }
 
         @Override
+        public Optional<Approvals.Result> approval() {
+            return steps.approval();
+        }
+
+        @Override
         public Value run(Scope scope, Value input) {
+            return run(scope, input, () -> {});
+        }
+
+        @Override
+        public Value run(Scope scope, Value input, Runnable onRefusal) {
             Policy all = poolKey.map(key -> policy.with(keyOption(key, scope, input)))
                     .orElse(policy);
             catalog.ifPresent(given -> AssetPlaces.keepEnvironment(scope, given.environment()));
             Scope own = catalog.map(given -> scope.withCatalog(
                             new RunCatalog(given, scope.values().storage())))
                     .orElse(scope);
-            return Blocks.workflow(own, all, inner -> steps.run(inner, input));
+            return Blocks.workflow(own, all, inner -> steps.run(inner, input, onRefusal));
         }
 
         private static <I extends @Nullable Object> TaskOptions keyOption(Fn<I, String> key, Scope scope, Value input) {

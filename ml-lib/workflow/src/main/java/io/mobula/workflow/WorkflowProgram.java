@@ -10,10 +10,13 @@ import io.mobula.run.exec.Scope;
 import io.mobula.run.log.CodeKey;
 import io.mobula.run.log.FileStep;
 import io.mobula.run.log.ProjectDigests;
+import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
+import io.mobula.workflow.graph.Approvals;
 import io.mobula.workflow.graph.SlicePlan;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A workflow in the form that the engine executes. */
 sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphProgram, RunOptions.Program {
@@ -23,6 +26,16 @@ sealed interface WorkflowProgram extends RunProgram permits CodeProgram, GraphPr
 
     /** The signals for which the workflow may wait, as far as they are known before it runs. */
     List<Signal<?>> signals();
+
+    /** Present if the workflow is a graph that contains an approval. */
+    default Optional<Approvals.Result> approval() {
+        return Optional.empty();
+    }
+
+    /** Runs as an inner workflow. Calls {@code onRefusal} if it succeeds, although an approval in it was not given. */
+    default Value run(Scope scope, Value input, Runnable onRefusal) {
+        return run(scope, input);
+    }
 
     /** The steps that come from files, by their paths without numbers. */
     default Map<String, FileStep> fileSteps() {

@@ -33,6 +33,58 @@ class ApprovalsTest extends OneSession {
         assertEquals("answer false", guarded.result());
     }
 
+    private static Workflow<Void, String> afterBlock(Join rule) {
+        return Workflow.define("recorded-block", (w, _) -> {
+            var review = w.block("review").run(() -> {
+                w.signal(OK);
+                return w.task("draft", () -> "text");
+            });
+            var publish = w.task("publish").after(review).join(rule).run(() -> "published");
+            return w.task("last", () -> publish.get());
+        });
+    }
+
+    @Test
+    void aStepThatHasRunAfterARefusedBlockKeepsItsResultInAReplay() {
+        Run<String> old = workflows.start(afterBlock(Join.ALL_DONE), null);
+        old.send(OK, false);
+        assertEquals("published", old.result());
+        Run<String> guarded =
+                workflows.find(afterBlock(Join.ALL_SUCCEEDED), old.id()).orElseThrow();
+        guarded.retryFrom("last");
+        assertEquals("published", guarded.result());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInnerWorkflowAndTheLastRoundOfALoopPassARefusalOn(boolean answer, @TempDir Path folder) {
+        Trace trace = Trace.in(folder);
+        var again = Signal.of("again", Boolean.class);
+        Workflow<Void, Boolean> plain = Workflow.define("inner", (w, _) -> {
+            w.signal(OK);
+            return w.task("unrelated", () -> false);
+        });
+        Workflow<Void, Boolean> inner = plain.afterFailure(AfterFailure.STOP);
+        Workflow<Void, Void> release = Workflow.define("nested", (w, nothing) -> {
+            var review = w.task("review").workflow(inner, nothing);
+            var rounds = w.loop("rounds", w.value(false)).atMost(2).repeat(_ -> w.signal(again));
+            var one = w.task("reviewed").after(review).run(() -> trace.note("reviewed"));
+            var two = w.task("revised").after(rounds).run(() -> trace.note("revised"));
+            w.task("end").after(one, two).join(Join.ALL_DONE).run(() -> {});
+            return nothing;
+        });
+        Run<Void> run = workflows.start(release, null);
+        run.send(OK, answer);
+        run.send(again, !answer);
+        run.send(again, answer);
+        run.result();
+        run.retryFrom("end");
+        run.result();
+        assertEquals(
+                answer ? List.of("reviewed", "revised") : List.of(),
+                trace.words().stream().sorted().toList());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAConditionOnTheAnswerLetsAStepRunAfterARefusal(boolean answer, @TempDir Path folder) {

@@ -78,6 +78,37 @@ class FileApprovalsTest extends RunningFileTests {
     }
 
     @Test
+    void aGroupOfStepsIsRefusedIfAnApprovalInItIs() {
+        for (boolean answer : List.of(true, false)) {
+            Run<Object> run = start("""
+                    name: job
+                    steps:
+                      review: {steps: {legal: &ask {signal: {type: boolean}}, boss: *ask}}
+                      stage: {steps: {test: *ask, build: {value: 1}}, result: "${{ steps.build }}"}
+                      gate: {steps: {door: *ask, note: {after: door, value: 1}}}
+                      each: {for-each: [a, b], steps: {one: *ask}}
+                      late: {steps: {never: {signal: {type: boolean, at-most: 1ms}}, other: {value: 1}}}
+                      a: {after: review, value: 1}
+                      b: {after: stage, when: "${{ steps.stage == 1 }}", value: 2}
+                      c: {after: gate, join: none-failed, value: 3}
+                      d: {after: each, value: 4}
+                      e: {after: late, value: 5}
+                      f: {after: each, when: "${{ steps.each[0] or steps.each[1] }}", value: 6}
+                      g: {after: review, join: all-done, value: 7}
+                      end:
+                        join: all-done
+                        value: "${{ steps.a ?? 0 }}${{ steps.b ?? 0 }}${{ steps.c ?? 0 }}${{ steps.d ?? 0 }}${{ steps.e ?? 0 }}${{ steps.f ?? 0 }}${{ steps.g ?? 0 }}"
+                    """, Map.of());
+            for (String name : List.of("boss", "one")) run.send(Signal.of(name, Boolean.class), true);
+            for (String name : List.of("legal", "test", "door", "one"))
+                run.send(Signal.of(name, Boolean.class), answer);
+            assertEquals(answer ? "1234067" : "0000067", run.result(LIMIT));
+            run.retryFrom("end");
+            assertEquals(answer ? "1234067" : "0000067", run.result(LIMIT));
+        }
+    }
+
+    @Test
     void anAssertionOfARefusedApprovalFailsTheRun() {
         Run<Object> run = start("""
                 name: job

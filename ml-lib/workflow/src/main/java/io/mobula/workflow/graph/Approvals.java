@@ -3,8 +3,10 @@ package io.mobula.workflow.graph;
 import io.mobula.run.exec.LeftOutSteps;
 import io.mobula.run.exec.Scope;
 import io.mobula.run.exec.StepMarks;
+import io.mobula.run.log.Value;
 import io.mobula.workflow.Join;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the steps that an approval guards: all that come after it or read its answer, unless a condition on that answer
- * decides whether they run. An approval is a wait for true or false, or a block or an inner workflow whose result is its answer.
+ * decides whether they run. An approval is a wait for true or false. So is each group of steps, such as a block or a map,
+ * that contains an approval. A group is refused if an approval in it is.
  *
  * <p>Thread safety: the thread that wires a graph adds the nodes. Afterwards any thread may ask for refusals.
  */
@@ -38,9 +41,20 @@ public final class Approvals {
      */
     public record Uses(List<String> after, List<String> read, List<String> tested, List<String> switched) {}
 
+    /** How the result of an approval is related to answers. */
+    public enum Result {
+        /** It is computed without an answer, so a condition on it does not ask for one. */
+        UNRELATED,
+        /** It is computed from answers, like the list of a map. */
+        HAS_ANSWERS,
+        /** It is one answer, or is computed from one, so false is a refusal. */
+        IS_ANSWER
+    }
+
     /** @param through the dependency that is the approval, or is computed from its answer */
     private record Guard(String approval, String through, boolean isRead) {}
 
+    private final NavigableMap<String, Result> approvals = new TreeMap<>();
     /** For each approval and each value that is computed from answers, the approvals of these answers. */
     private final Map<String, Set<String>> answers = new HashMap<>();
     /** The blocks that compute their result from an answer. Such a result is null if the time has run out. */
@@ -50,19 +64,41 @@ public final class Approvals {
 
     private final NavigableMap<String, List<Guard>> guards = new TreeMap<>();
 
-    public void add(String id) {
+    public void add(String id, Result result) {
+        approvals.put(id, result);
         answers.put(id, Set.of(id));
     }
 
-    /** Makes the block an approval if its result is an answer. */
+    /** Makes the block an approval if it contains one, or if its result is an answer. */
     public void addBlock(String id, String result) {
-        if (!isAnswer(result)) return;
-        add(id);
-        if (computed.contains(result) || !answersIn(List.of(result)).contains(result)) computed.add(id);
+        if (resultOf(result) != Result.IS_ANSWER) {
+            addGroup(id, List.of(result));
+            return;
+        }
+        add(id, Result.IS_ANSWER);
+        if (computed.contains(result) || !approvals.containsKey(result)) computed.add(id);
     }
 
-    public boolean isAnswer(String id) {
-        return answers.containsKey(id);
+    /** Makes a map, a loop or a branch an approval if it contains one. */
+    public void addGroup(String id, List<String> results) {
+        if (within(approvals, id + "/").isEmpty() && within(approvals, id + "!").isEmpty()) return;
+        add(id, askedIn(results).isEmpty() ? Result.UNRELATED : Result.HAS_ANSWERS);
+    }
+
+    /** Describes the whole graph as an approval of an outer one. Empty if it has no approval. */
+    public Optional<Result> summary(String result) {
+        return approvals.isEmpty() ? Optional.empty() : Optional.of(resultOf(result));
+    }
+
+    public boolean isApproval(String id) {
+        return approvals.containsKey(id);
+    }
+
+    private Result resultOf(String id) {
+        return answersIn(List.of(id)).stream()
+                .map(approvals::get)
+                .max(Comparator.naturalOrder())
+                .orElse(Result.UNRELATED);
     }
 
     /** Notes a node that only computes a value. It has no effect to guard, so it passes the answers that it reads on. */
@@ -79,7 +115,7 @@ public final class Approvals {
         if (answers.isEmpty()) return;
         Set<String> chosen = chosenFor(options, uses);
         chosenFor.put(id, Set.copyOf(chosen));
-        chosen.addAll(answersIn(uses.switched()));
+        chosen.addAll(askedIn(uses.switched()));
         freeReaders(id + "/", chosen::contains);
         freeReaders(id + "!", approval -> !approval.startsWith(id + "!")); // a cleanup runs after each answer
         if (!NEED_SUCCESS.contains(options.join())) return;
@@ -94,7 +130,7 @@ public final class Approvals {
 
     /** A node that needs all its dependencies is chosen by their conditions too. */
     private Set<String> chosenFor(NodeOptions options, Uses uses) {
-        Set<String> chosen = answersIn(uses.tested());
+        Set<String> chosen = askedIn(uses.tested());
         if (options.join() == Join.ALL_SUCCEEDED)
             for (List<String> ids : List.of(uses.after(), uses.read(), uses.tested()))
                 ids.forEach(id -> chosen.addAll(chosenFor.getOrDefault(id, Set.of())));
@@ -107,27 +143,39 @@ public final class Approvals {
         return all;
     }
 
-    /** Lets the steps whose ids have this prefix read any answer of these approvals. */
-    private void freeReaders(String prefix, Predicate<String> approvals) {
-        for (List<Guard> own :
-                guards.subMap(prefix, prefix + Character.MAX_VALUE).values())
-            own.removeIf(guard -> guard.isRead() && approvals.test(guard.approval()));
+    /** The approvals whose answers a condition on these nodes can see. */
+    private Set<String> askedIn(List<String> ids) {
+        Set<String> all = answersIn(ids);
+        all.removeIf(approval -> approvals.get(approval) == Result.UNRELATED);
+        return all;
     }
 
-    /**
-     * The first approval that guards this node, and was answered with false or not in time. One that was marked as done counts as
-     * given.
-     */
-    public Optional<String> findRefused(String id, Scope scope, Function<String, NodeEnd> ends) {
+    private static <T> Map<String, T> within(NavigableMap<String, T> byId, String prefix) {
+        return byId.subMap(prefix, prefix + Character.MAX_VALUE);
+    }
+
+    /** Lets the steps whose ids have this prefix read any answer of these approvals. */
+    private void freeReaders(String prefix, Predicate<String> isFree) {
+        for (List<Guard> own : within(guards, prefix).values())
+            own.removeIf(guard -> guard.isRead() && isFree.test(guard.approval()));
+    }
+
+    /** The first approval that guards this node, and was refused. */
+    public Optional<String> findRefused(String id, Function<String, NodeEnd> ends) {
         for (Guard guard : guards.getOrDefault(id, List.of())) {
-            if (ends.apply(guard.through()).value().isEmpty()) continue; // the approval may not have ended
-            if (ends.apply(guard.approval())
-                    .value()
-                    .filter(value -> !StepMarks.isPlaceholder(value) && !LeftOutSteps.isAbsent(value))
-                    .filter(value -> isRefusal(guard.approval(), scope.load(value)))
-                    .isPresent()) return Optional.of(guard.approval());
+            NodeEnd through = ends.apply(guard.through());
+            if (through.value().isEmpty() && !through.isRefused()) continue; // the approval may not have ended
+            if (ends.apply(guard.approval()).isRefused()) return Optional.of(guard.approval());
         }
         return Optional.empty();
+    }
+
+    /** Whether this result of a node is the answer false, or none in time. A node that was marked as done counts as approved. */
+    public boolean refuses(String id, Scope scope, Value result) {
+        return approvals.get(id) == Result.IS_ANSWER
+                && !StepMarks.isPlaceholder(result)
+                && !LeftOutSteps.isAbsent(result)
+                && isRefusal(id, scope.load(result));
     }
 
     private boolean isRefusal(String approval, @Nullable Object answer) {

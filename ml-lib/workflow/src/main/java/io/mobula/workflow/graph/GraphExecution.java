@@ -50,13 +50,17 @@ public final class GraphExecution {
             ends.put(graph.parameters().get(i), NodeEnd.of(scope, Optional.of(arguments.get(i))));
     }
 
-    /** Runs all nodes. Fails if the result has failed, or a node whose failure no other node has handled. */
+    /**
+     * Runs all nodes. Fails if the result has failed, or a node whose failure no other node has handled.
+     *
+     * @param onRefusal called if the subgraph succeeds, although an approval in it was not given
+     */
     public static Optional<Value> run(
-            Scope scope, Subgraph graph, Function<String, NodeEnd> outer, List<Value> arguments) {
-        return FailureGuard.around(scope, guard -> new GraphExecution(guard, graph, outer, arguments).run());
+            Scope scope, Subgraph graph, Function<String, NodeEnd> outer, List<Value> arguments, Runnable onRefusal) {
+        return FailureGuard.around(scope, guard -> new GraphExecution(guard, graph, outer, arguments).run(onRefusal));
     }
 
-    private Optional<Value> run() {
+    private Optional<Value> run(Runnable onRefusal) {
         var due = new ArrayList<NodeProgress>();
         for (GraphNode node : graph.nodes()) {
             Scope own = scope.fork();
@@ -84,7 +88,9 @@ public final class GraphExecution {
                     .ifPresent(failures::add);
         }
         if (!failures.isEmpty()) throw StepFailure.combine(scope.path(), failures);
-        return end(graph.result()).orThrow();
+        Optional<Value> result = end(graph.result()).orThrow();
+        if (ends.values().stream().anyMatch(NodeEnd::isRefused)) onRefusal.run();
+        return result;
     }
 
     /** Whether the node gives the result, or all nodes that wait for it were skipped. */
@@ -123,6 +129,7 @@ public final class GraphExecution {
             NodeEnd end;
             try {
                 end = NodeEnd.of(next.scope, execute(next));
+                if (next.isRefused) end = end.refused();
                 if (end.value().filter(value -> !StepMarks.isPlaceholder(value)).isPresent())
                     next.scope.earlierWork().replaceByVersions(next.scope, next.path());
             } catch (StepFailure failure) {
@@ -152,7 +159,10 @@ public final class GraphExecution {
             return mark.filter(RunCommand.Mark.As.DONE::equals).map(_ -> StepMarks.placeholder(path));
         return progress.node
                 .action()
-                .apply(progress.scope, id -> progress.hides(id) ? NodeEnd.of(scope, Optional.empty()) : end(id));
+                .run(
+                        progress.scope,
+                        id -> progress.hides(id) ? NodeEnd.of(scope, Optional.empty()) : end(id),
+                        () -> progress.isRefused = true);
     }
 
     /** The node fails with a producer of its inputs, unless its join rule allows failures. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -19,7 +18,6 @@ import java.util.function.Function;
  * @param constants the nodes that it reads and that depend on no step, such as a part of the input
  * @param ofCases for a switch, the steps that only the steps within it read or wait for
  * @param awaited the dependencies that decide when or whether it runs. Their work is a part of its cache key
- * @param action gets the ends of the nodes that it may read, and gives the result; empty if the step is skipped
  */
 public record GraphNode(
         String id,
@@ -29,7 +27,17 @@ public record GraphNode(
         Set<String> constants,
         Set<String> ofCases,
         Set<String> awaited,
-        BiFunction<Scope, Function<String, NodeEnd>, Optional<Value>> action) {
+        Action action) {
+    public interface Action {
+        /**
+         * Returns the result; empty if the step is skipped.
+         *
+         * @param ends the ends of the nodes that it may read
+         * @param onRefusal to be called if the step is an approval that was not given
+         */
+        Optional<Value> run(Scope scope, Function<String, NodeEnd> ends, Runnable onRefusal);
+    }
+
     public List<String> dependencies() {
         var all = new ArrayList<>(constants);
         all.addAll(steps);

@@ -14,10 +14,20 @@ import java.util.Optional;
  *
  * @param scope the scope in which the node ran
  * @param isUpstreamFailure whether the step did not run, and only passes on the failure of an earlier one
+ * @param isRefused whether the step is an approval that was not given; see {@link Approvals}
  */
-public record NodeEnd(Scope scope, Optional<Value> value, Optional<StepFailure> failure, boolean isUpstreamFailure) {
+public record NodeEnd(
+        Scope scope,
+        Optional<Value> value,
+        Optional<StepFailure> failure,
+        boolean isUpstreamFailure,
+        boolean isRefused) {
     static NodeEnd of(Scope scope, Optional<Value> value) {
-        return new NodeEnd(scope, value, Optional.empty(), false);
+        return new NodeEnd(scope, value, Optional.empty(), false, false);
+    }
+
+    NodeEnd refused() {
+        return new NodeEnd(scope, value, failure, isUpstreamFailure, true);
     }
 
     boolean isSkipped() {

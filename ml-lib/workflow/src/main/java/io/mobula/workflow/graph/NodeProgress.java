@@ -25,6 +25,8 @@ final class NodeProgress {
     final GraphNode node;
     final Scope scope;
     JoinTally.Decision decision = JoinTally.Decision.WAIT;
+    /** Set by any thread of the node's action. */
+    volatile boolean isRefused;
 
     private final Map<String, NodeEnd> seen = new LinkedHashMap<>();
     private final Optional<String> earlierWinner;
@@ -99,7 +101,7 @@ final class NodeProgress {
     NodeEnd failedWith(StepFailure failure) {
         boolean isUpstream = decision == JoinTally.Decision.FAIL
                 && (node.kind().isPresent() || (steps.failed() == 0 && !constantFailed));
-        return new NodeEnd(scope, Optional.empty(), Optional.of(failure), isUpstream);
+        return new NodeEnd(scope, Optional.empty(), Optional.of(failure), isUpstream, false);
     }
 
     /** The failures in the order of the wiring, which is the same in a replay. */
