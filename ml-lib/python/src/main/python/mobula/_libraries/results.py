@@ -1,5 +1,6 @@
 """The results of a sweep, and their forms for pandas and Optuna."""
 
+import copy
 import functools
 import math
 import os
@@ -60,6 +61,13 @@ class TrialResult:
         """The last checkpoint if `value` does not describe it, because later reports had none. Otherwise None."""
         return None if self._earlier_report is None else self._saved
 
+    def _with_value(self, value: float) -> "TrialResult":
+        if value == self.value:
+            return self
+        other = copy.copy(self)
+        other.value = value
+        return other
+
     @functools.cached_property
     def _saved(self) -> Any:
         return self._folder if self._pickle is None else pickles.load(memoryview(self._pickle))
@@ -85,12 +93,15 @@ class SweepResults:
         """The id of the run, for `mobula runs` and the dashboard."""
         self.trials = [TrialResult(self.id, number, one) for number, one in enumerate(fields["trials"])]
         """All trials, in the order of their numbers."""
-        self._best = [one for one in self.trials if one.id in fields["best"]]
+        self._best = [one._with_value(fields["best"][one.id]) for one in self.trials if one.id in fields["best"]]
         self._space, self._maximizes, self._objective = fields["space"], maximizes, objective
 
     @property
     def best(self) -> TrialResult:
-        """The trial with the best value in its last report. One that was cut short comes after those that were not."""
+        """The trial with the best value in its last report. One that was cut short comes after those that were not.
+
+        With `repeats`, it is the best trial of the configuration with the best mean, and its `value` is that mean.
+        """
         if not self._best:
             raise MobulaError(
                 "SWEEP_EMPTY", f"No trial of {self.id} has a result. See the status and cause of `trials`"

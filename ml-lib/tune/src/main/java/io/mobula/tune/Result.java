@@ -15,7 +15,7 @@ import java.util.OptionalDouble;
  * @param id the name of the trial, such as {@code trial-07}
  * @param config the configuration that the trial uses
  * @param reports the reported metrics, one for each iteration
- * @param value the value of the objective in the last report; empty before the first report
+ * @param value the value of the objective in the last report; empty before the first report. {@link Results#best()} has the mean of the repeats here
  * @param attempts the number of attempts: 1, plus the number of restarts after a failure
  * @param nodes the ids of the nodes on which the trial ran, the latest last. There is one for each attempt and for each continuation after a pause
  * @param computed the total time that the trial has run, without the time that it waited for other trials

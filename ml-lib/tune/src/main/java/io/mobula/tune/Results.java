@@ -41,7 +41,7 @@ public final class Results<C, M> {
     /**
      * Returns the trial with the best value in its last report. A stopped trial comes after all that have completed. So does a cancelled one, if another trial has run further and was at least as good at the same iteration. Among such trials, the furthest is best.
      *
-     * <p>Trials that failed or never reported are ignored. If several are equally good, this is the one with the lowest number. With {@link Tuner#repeats}, it is the best trial of the configuration with the best mean.
+     * <p>Trials that failed or never reported are ignored. If several are equally good, this is the one with the lowest number. With {@link Tuner#repeats}, it is the best trial of the configuration with the best mean, and its {@link Result#value() value} is that mean.
      *
      * <p>Failure: {@link SweepException} if there is no such trial.
      */
@@ -57,13 +57,13 @@ public final class Results<C, M> {
                         null));
     }
 
-    /** Returns up to this many of the best trials, in the order of {@link #best()}. With {@link Tuner#repeats}, it has one trial of each configuration. */
+    /** Returns up to this many of the best trials, in the order of {@link #best()}. With {@link Tuner#repeats}, it has one trial of each configuration, with their mean as its value. */
     public List<Result<C, M>> best(int count) {
         if (count < 0) throw new IllegalArgumentException("count is " + count + ": it must be 0 or more");
         return scoring.ranking().leaders(all).stream().limit(count).toList();
     }
 
-    /** Returns the trials for which no other is better in one objective and as good in all, ordered by the first objective. Trials that {@link #best()} puts back for their few iterations do not compete with the others. With {@link Tuner#repeats}, the means are compared, and each configuration has one trial in the list. */
+    /** Returns the trials for which no other is better in one objective and as good in all, ordered by the first objective. Trials that {@link #best()} puts back for their few iterations do not compete with the others. With {@link Tuner#repeats}, the means are compared, and each configuration has one trial in the list, with the mean as its value. */
     public List<Result<C, M>> paretoFront() {
         return scoring.ranking().paretoFront(all);
     }

@@ -316,6 +316,8 @@ class SearchOptionsTest {
         assertEquals(
                 List.of(5.0, 4.5, 20.0),
                 results.means().stream().map(Mean::value).toList());
+        assertEquals(5.0, results.best().value().orElseThrow());
+        assertEquals(6.0, results.all().get(2).value().orElseThrow());
         assertEquals(Math.sqrt(2), results.means().getFirst().deviation());
         assertEquals(
                 List.of("trial-02", "trial-01"),
@@ -329,6 +331,19 @@ class SearchOptionsTest {
                 IllegalArgumentException.class,
                 "cannot have a scheduler",
                 () -> tuner.scheduler(Scheduler.asha(4)).start(mobula, "s", folds));
+    }
+
+    @Test
+    void aWholeNumberThatWouldBeRoundedFailsItsTrial() {
+        var results = Tuner.over(SearchSpace.of(Cell.class))
+                .maximize((Long count) -> count)
+                .display(Display.NONE)
+                .search(Search.grid())
+                .where(cell -> cell.column().equals("a"))
+                .fit(mobula, "s", (cell, trial) -> trial.report((1L << 53) + cell.row() - 2));
+        assertEquals(1, results.failures().size());
+        String cause = results.failures().getFirst().cause();
+        assertTrue(cause.contains("9007199254740993, which has more digits"), cause);
     }
 
     @Test

@@ -49,7 +49,8 @@ record ProgramSweep(Mobula session, FlowEntry entry) {
             trials.get(number).put("files", files.of(number));
         var space = new HashMap<String, Object>();
         tuning.space().forEach((name, domain) -> space.put(name, PlainParameters.of(domain)));
-        List<String> best = results.best(1).stream().map(Result::id).toList();
+        var best = new HashMap<String, Double>();
+        results.best(1).forEach(trial -> best.put(trial.id(), trial.value().orElseThrow()));
         return Map.of("id", id, "space", space, "trials", trials, "best", best);
     }
 

@@ -44,7 +44,7 @@ public final class PlainResults {
                                 curves,
                                 ++iteration,
                                 name,
-                                objective.signed(objective.scoreOrThrow(report)),
+                                objective.signed(objective.scoreOrNaN(report)),
                                 allMetrics(report));
                     return curves;
                 });

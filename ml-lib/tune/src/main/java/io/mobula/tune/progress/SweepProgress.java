@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The sum of the entries in the progress log of a sweep. */
 public final class SweepProgress implements ProgressModel<SweepUpdate> {
@@ -58,7 +59,8 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
                 .collect(Collectors.joining(", "));
         var lines = new ArrayList<>(
                 List.of(totals.ended() + " of " + plannedTrials() + " trials have ended; last recorded: " + counts));
-        best().ifPresent(row -> lines.add("Best: " + row.id() + " with " + value(row) + " and " + row.config()));
+        best().ifPresent(row -> lines.add(
+                "Best: " + row.id() + " with " + setup.objective() + " " + rankingValue(row) + " and " + row.config()));
         firstFailure().ifPresent(failure -> lines.add("First failure: " + failure.trial() + ": " + failure.cause()));
         return lines;
     }
@@ -93,6 +95,17 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
 
     private String value(TrialRow row) {
         return setup.objective() + " " + row.value().orElseThrow();
+    }
+
+    /** The mean over the repeats of the row's configuration that count. */
+    private double rankingValue(TrialRow row) {
+        int first = row.number() / repeats() * repeats();
+        return IntStream.range(first, first + repeats())
+                .mapToObj(number -> rows.get(number))
+                .filter(other -> other != null && other.counts())
+                .mapToDouble(other -> other.value().orElseThrow())
+                .average()
+                .orElseThrow();
     }
 
     private static String word(String status) {
@@ -155,8 +168,7 @@ public final class SweepProgress implements ProgressModel<SweepUpdate> {
         return new Headline(
                 totals.ended(),
                 plannedTrials(),
-                best().map(row -> Map.<String, Object>of(
-                                setup.objective(), row.value().orElseThrow()))
+                best().map(row -> Map.<String, Object>of(setup.objective(), rankingValue(row)))
                         .orElse(Map.of()));
     }
 

@@ -3,6 +3,8 @@ package io.mobula.tune.rank;
 import io.mobula.api.Fn;
 import io.mobula.api.spi.Body;
 import io.mobula.run.progress.NamedMetric;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +27,23 @@ public interface Scorer<M> {
         return signed(present(metric().apply(metrics), metrics));
     }
 
-    /** Like {@link #score}, with an unchecked exception. */
+    /**
+     * Scores a new report. Like {@link #score}, with an unchecked exception. Refuses a whole number that a {@code double}
+     * would round, because different values would then rank as equal.
+     */
     default double scoreOrThrow(M metrics) {
-        return signed(present(read(metrics), metrics));
+        Number value = read(metrics);
+        double rounded = present(value, metrics);
+        if ((value instanceof Long || value instanceof BigInteger)
+                && Math.abs(rounded) >= 0x1p53
+                && Double.isFinite(rounded)
+                && new BigDecimal(rounded).compareTo(new BigDecimal(value.toString())) != 0)
+            throw new IllegalArgumentException("The objective is " + value + ", which has more digits than a sweep"
+                    + " can compare. Subtract an offset, or report it as a floating-point number to allow rounding");
+        return signed(rounded);
     }
 
-    /** Like {@link #scoreOrThrow}, but NaN if the metric is null or missing. */
+    /** Like {@link #score}, with an unchecked exception, but NaN if the metric is null or missing. */
     default double scoreOrNaN(M metrics) {
         if (metric() instanceof NamedMetric named && !((Map<?, ?>) metrics).containsKey(named.name()))
             return Double.NaN;

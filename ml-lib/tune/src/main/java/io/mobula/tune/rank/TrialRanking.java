@@ -34,7 +34,7 @@ public record TrialRanking<M>(List<Scorer<M>> objectives, int repeats) {
     /** The best trial of each configuration that has one, the best configuration first. */
     public <C> List<Result<C, M>> leaders(List<Result<C, M>> all) {
         return order(all).stream()
-                .map(group -> all.get(group.leader().number()))
+                .map(group -> leaderOf(group, all))
                 .filter(Result::counts)
                 .toList();
     }
@@ -59,8 +59,25 @@ public record TrialRanking<M>(List<Scorer<M>> objectives, int repeats) {
                         rivals,
                         one -> one.scores.stream().mapToDouble(score -> score).toArray())
                 .stream()
-                .map(one -> all.get(one.group.leader().number()))
+                .map(one -> leaderOf(one.group, all))
                 .toList();
+    }
+
+    /** The best trial of a configuration, with the value by which the configuration ranks. */
+    private <C> Result<C, M> leaderOf(TrialOrder.Group group, List<Result<C, M>> all) {
+        Result<C, M> trial = all.get(group.leader().number());
+        if (repeats == 1 || !trial.counts()) return trial;
+        return new Result<>(
+                trial.id(),
+                trial.status(),
+                trial.config(),
+                trial.reports(),
+                OptionalDouble.of(first().signed(group.score())),
+                trial.attempts(),
+                trial.nodes(),
+                trial.computed(),
+                trial.cause(),
+                trial.held());
     }
 
     private <C> List<TrialOrder.Group> order(List<Result<C, M>> all) {

@@ -128,7 +128,9 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
                 key,
                 checkpoint instanceof SavedFolder folder
                         ? FolderAddress.of(
-                                runId(name).orElseThrow(), results.all().indexOf(best), folder)
+                                runId(name).orElseThrow(),
+                                results.all().stream().map(Result::id).toList().indexOf(best.id()),
+                                folder)
                         : checkpoint);
         return result;
     }
