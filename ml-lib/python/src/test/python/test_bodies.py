@@ -105,7 +105,7 @@ def test_a_bad_body_is_refused(text, message):
 
 @pytest.mark.parametrize("field", [complex, dict[int, str], "Unknown"])
 def test_a_class_that_json_cannot_fill_is_refused(field):
-    with pytest.raises(TypeError, match="A JSON body cannot fill"):
+    with pytest.raises(TypeError, match=r"A JSON body cannot fill|cannot read the fields of Odd"):
         bound(dataclasses.make_dataclass("Odd", [("it", field)]), "{}")
 
 

@@ -7,6 +7,8 @@ import json
 import queue
 import threading
 import time
+from collections.abc import AsyncIterator
+from typing import TypedDict
 
 import pytest
 from java_side import Failure, Question
@@ -21,8 +23,11 @@ EVENTS = queue.SimpleQueue()
 POSTED = {"path": {}, "body": [["body", None, "application/json"]]}
 ROUTES = [
     *([name, "POST", "SINGLE"] for name in ("price", "echo", "fail", "fail_later", "hang", "block")),
-    *([name, "POST", "SINGLE"] for name in ("refill", "refill_later")),
+    *([name, "POST", "SINGLE"] for name in ("refill", "refill_later", "block_later", "user")),
     ["thirds", "GET", "STREAM"],
+    ["users", "POST", "BATCH"],
+    ["users", "POST", "STREAM"],
+    ["users_later", "POST", "STREAM"],
     ["prices", "POST", "BATCH"],
     ["first", "POST", "BATCH"],
     ["echo", "POST", "STREAM"],
@@ -36,6 +41,10 @@ class SlowToWrite(dict):
         EVENTS.put("writing")
         time.sleep(0.3)
         return super().items()
+
+
+class User(TypedDict):
+    name: str
 
 
 class Shop:
@@ -91,6 +100,18 @@ class Shop:
         EVENTS.put("began")
         self.gate.acquire()
         EVENTS.put("ended")
+
+    async def block_later(self, _):
+        await asyncio.to_thread(self.block, None)
+
+    def user(self, name) -> User:
+        return {"name": name, "password": "secret"}
+
+    def users(self, names) -> list[User]:
+        return [self.user(name) for name in names]
+
+    async def users_later(self, names) -> AsyncIterator[User]:
+        yield self.user(names[0])
 
     def count(self, to: int):
         try:
@@ -198,7 +219,7 @@ def test_java_learns_the_body_of_each_route():
 @pytest.mark.parametrize(
     ("route", "message"),
     [
-        (["prize", "POST", "SINGLE"], "Shop has no method prize. Its methods: block, count, "),
+        (["prize", "POST", "SINGLE"], "Shop has no method prize. Its methods: block, block_later, count, "),
         (["rate", "GET", "SINGLE"], "Shop has no method rate"),
         (["count", "GET", "SINGLE"], "is a generator: list it under post-stream, get-stream or route-stream"),
         (["count_later", "POST", "BATCH"], "is a generator"),
@@ -286,16 +307,27 @@ def test_a_stream_computes_no_element_for_a_client_that_has_left(connect, name):
     assert events(2) == [0, "ended"]
 
 
-def test_an_async_method_is_cancelled_when_its_client_leaves(connect):
-    connection = connect().post("hang", None)
+def test_an_async_method_is_cancelled_when_its_client_leaves_a_replica_for_several_requests(java):
+    java.call("mobula._worker.replica:Replica", *settings_of(Shop, ROUTES, max_ongoing=2), form="keep")
+    connection = Client(java).post("hang", None)
     assert events(1) == ["began"]
     connection.close()
     assert events(1) == ["ended"]
-    assert connect().post("price", 1).answer() == ["DONE", "JSON", "3"]
+    assert Client(java).post("price", 1).answer() == ["DONE", "JSON", "3"]
 
 
-def test_a_plain_method_keeps_its_slot_after_its_client_has_left(connect):
-    first = connect().post("block", None)
+def test_each_style_of_route_answers_only_the_declared_fields(connect):
+    user = ["JSON", '{"name":"a"}']
+    assert connect().post("user", "a").answer() == ["DONE", *user]
+    assert connect().send("BATCH", "users", ["POST /BATCH/users", POSTED], b'"a"').answer() == ["DONE", *user]
+    for name in "users", "users_later":
+        connection = connect().post(name, ["a"], "STREAM")
+        assert [connection.answer(), connection.next()] == [["MORE", *user], ["DONE"]]
+
+
+@pytest.mark.parametrize("name", ["block", "block_later"])
+def test_a_method_keeps_its_slot_after_its_client_has_left(connect, name):
+    first = connect().post(name, None)
     assert events(1) == ["began"]
     first.close()
     connect().post("price", 1).close()

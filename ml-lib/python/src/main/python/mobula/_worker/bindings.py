@@ -5,14 +5,16 @@ from __future__ import annotations
 import dataclasses
 import inspect
 import json
-import types
 import typing
-from collections.abc import AsyncIterable, Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 from mobula._names import signature_of
-from mobula._worker.bodies import BodyConverter, is_pydantic, pydantic_adapter
-from mobula._worker.routes import BODIES, GATHERING, Method, Query, annotation, is_scalar, read_body, whole_annotation
+from mobula._worker import hints
+from mobula._worker.answers import answer_type
+from mobula._worker.bodies import BodyConverter
+from mobula._worker.hints import Method, Parameter
+from mobula._worker.routes import BODIES, GATHERING, Query, is_scalar, parameters_of, read_body
 from mobula.serving import BadInput, Form, Media, WebRequest, WebResponse
 
 _TYPES = {str: "string", int: "integer", float: "number", bool: "boolean", type(None): "null"}
@@ -27,23 +29,26 @@ class Binding:
     """
 
     def __init__(self, name: str, method: Method, source: str, path: list[str], *, batched: bool = False) -> None:
-        parameters = signature_of(method).parameters.values()
-        named = [each for each in parameters if each.kind not in GATHERING]
-        self._requests = [each.name for each in named if annotation(method, each) is WebRequest]
+        named = [each for each in parameters_of(name, method) if each.kind not in GATHERING]
+        self._requests = [each.name for each in named if each.type is WebRequest]
         others = [each for each in named if each.name not in self._requests and each.name not in path]
-        self._body = next((each for each in others if source == "BODY" and not is_scalar(method, each)), None)
+        for each in named:
+            if each.source and each.name not in (path if each.source == "Path" else [it.name for it in others]):
+                raise TypeError(f"{each.place} has the marker {each.source}, but another source. Remove the marker")
+        unmarked = [each for each in others if not each.source]
+        self._body = next((each for each in unmarked if source == "BODY" and not is_scalar(each)), None)
         of_query = [each for each in others if each is not self._body]
-        unfilled = [each for each in of_query if source != "QUERY" and not is_scalar(method, each)]
+        unfilled = [each for each in unmarked if each in of_query and source != "QUERY" and not is_scalar(each)]
         if source == "REQUEST" and not self._requests:
             raise TypeError(f"The method {name} answers all HTTP methods, so it needs a parameter of type WebRequest")
         for each in named:
-            if each.kind is each.POSITIONAL_ONLY or (each in unfilled and each.default is each.empty):
+            if each.kind is inspect.Parameter.POSITIONAL_ONLY or (each in unfilled and each.is_required):
                 raise TypeError(
                     f"A request cannot fill the parameter {each.name} of {name}: it must be a keyword, and be named"
                     " in the path, be a WebRequest, be the one parameter for the body, be a str, int, float or bool,"
                     " or have a default"
                 )
-        filled = [each for each in named if each.default is each.empty or each.name in (*path, *self._requests)]
+        filled = [each for each in named if each.is_required or each.name in (*path, *self._requests)]
         if batched and (not self._body or any(each is not self._body for each in filled)):
             raise TypeError(f"The method {name}{signature_of(method)} must take one argument: the list of the bodies")
         self._batched = batched
@@ -53,16 +58,17 @@ class Binding:
         self._reads_query = wants_query if source == "QUERY" else bool(of_query) or self.fields.takes_others
         # A method that takes only texts and numbers may get the first one as the body.
         is_spare = source == "BODY" and not self._body and not self._requests
-        self._scalar = next(iter(of_query), None) if is_spare else None
-        self._body_type = annotation(method, self._body) if self._body else None
-        wanted = whole_annotation(method, self._body) if self._body else Any
-        if batched:
-            wanted = self._body_type = next(iter(typing.get_args(self._body_type)), Any)
+        self._scalar = next(iter(unmarked), None) if is_spare else None
+        self._body_type = self._body.type if self._body else None
+        taker = self._body or self._scalar
+        wanted = taker.hint if taker else Any
         if self._scalar:
-            wanted = whole_annotation(method, self._scalar)
-            wanted = type(self._scalar.default) if wanted is self._scalar.empty else wanted
+            wanted = self.fields.named[self._scalar.name].hint
+        if taker and batched:
+            wanted = hints.element_of(taker.place, hints.without_none(wanted))
+            self._body_type = hints.without_markers(wanted)
         self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
-        self._converter = BodyConverter(wanted if self._body_kind == "JSON" else Any)
+        self._converter = BodyConverter(taker.place if taker else name, wanted, is_json=self._body_kind == "JSON")
 
     def parts(self) -> str:
         """Returns the parts of a request that Java must send."""
@@ -93,7 +99,7 @@ class Binding:
             arguments.update(dict.fromkeys(self._requests, request))
         return arguments
 
-    def _fields(self, given: dict[str, Any], body: inspect.Parameter | None) -> dict[str, Any]:
+    def _fields(self, given: dict[str, Any], body: Parameter | None) -> dict[str, Any]:
         """Returns the texts for the parameters that the query and the path fill."""
         fields: dict[str, Any] = given.get("query", {})
         if body and body.name in fields and not self._requests:
@@ -110,10 +116,10 @@ class Binding:
         _check_same(of_path, fields)
         return fields | of_path
 
-    def batch(self, bodies: list[Any]) -> dict[str, Any]:
+    def batch(self, bodies: list[dict[str, Any]]) -> dict[str, Any]:
         """Joins the results of `arguments` for several requests."""
         assert self._body is not None
-        return {self._body.name: [each[self._body.name] for each in bodies]}
+        return bodies[0] | {self._body.name: [each[self._body.name] for each in bodies]}
 
     def body_type(self) -> Any:
         """Returns the annotation of the body, or None if the method reads none."""
@@ -132,22 +138,19 @@ def _check_same(path: dict[str, str], others: dict[str, Any]) -> None:
 
 def route_schema(method: Method, style: str, fields: Query | None, body: Any) -> dict[str, Any]:
     """Returns Java's `RouteSchema`. `body` is the annotation of one body, or None if the method reads none."""
-    returned = signature_of(method).return_annotation
-    result = annotation(method, inspect.Parameter("result", inspect.Parameter.KEYWORD_ONLY, annotation=returned))
-    if style != "SINGLE":
-        origin = typing.get_origin(result)
-        is_many = isinstance(origin, type) and issubclass(origin, Iterable | AsyncIterable)
-        result = next(iter(typing.get_args(result)), Any) if is_many else Any
-    choices = typing.get_args(result) if typing.get_origin(result) in (typing.Union, types.UnionType) else [result]
-    is_open = any(each in (inspect.Parameter.empty, Any, WebResponse) for each in choices)
-    parameters = fields.types.items() if fields else {}.items()
+    result = hints.without_markers(answer_type("a route", method, style))
+    if style == "SINGLE":
+        result = hints.without_none(result)
+    choices = typing.get_args(result) if typing.get_origin(result) in hints.UNIONS else [result]
+    is_open = any(each in (Any, WebResponse) for each in choices)
+    parameters = fields.named.items() if fields else {}.items()
     return {
         "description": inspect.getdoc(method),
         "parameters": {
-            name: {"type": "array", "items": _schema(element)} if is_list else _schema(element)
-            for name, (element, is_list) in parameters
+            name: {"type": "array", "items": _schema(each.element)} if each.is_list else _schema(each.element)
+            for name, each in parameters
         },
-        "required": [name for name, (_, is_list) in parameters if fields and name in fields.required and not is_list],
+        "required": [name for name, each in parameters if each.parameter.is_required and not each.is_list],
         "body": {} if body is None else _content(body),
         "result": {} if is_open else _content(result),
     }
@@ -162,13 +165,13 @@ def _content(wanted: Any) -> dict[str, Any]:
 def _schema(wanted: Any, outer: tuple[Any, ...] = ()) -> dict[str, Any]:
     """An annotation that JSON Schema cannot express allows every value, and so does a class inside itself."""
     origin, arguments = typing.get_origin(wanted) or wanted, typing.get_args(wanted)
-    if origin in (typing.Union, types.UnionType):
+    if origin in hints.UNIONS:
         return {"anyOf": [_schema(each, outer) for each in arguments]}
     if not isinstance(origin, type) or origin in outer:
         return {}
     if origin in _TYPES:
         return {"type": _TYPES[origin]}
-    if is_pydantic(origin):
+    if hints.is_pydantic(origin):
         return _pydantic_schema(wanted)
     if origin is list:
         return {"type": "array", "items": _schema(arguments[0], outer) if arguments else {}}
@@ -177,16 +180,16 @@ def _schema(wanted: Any, outer: tuple[Any, ...] = ()) -> dict[str, Any]:
     if not dataclasses.is_dataclass(origin) and not typing.is_typeddict(origin):
         return {}
     try:
-        hints = typing.get_type_hints(origin)
+        fields = typing.get_type_hints(origin)
     except (NameError, AttributeError, TypeError, SyntaxError):
         return {"type": "object"}
-    return {"type": "object", "properties": {name: _schema(each, (*outer, origin)) for name, each in hints.items()}}
+    return {"type": "object", "properties": {name: _schema(each, (*outer, origin)) for name, each in fields.items()}}
 
 
 def _pydantic_schema(model: Any) -> dict[str, Any]:
     """Replaces the references of pydantic's schema, which would point to nothing within an OpenAPI document."""
     try:
-        schema = pydantic_adapter(model).json_schema()
+        schema = hints.pydantic_adapter("A schema", model).json_schema()
     except Exception:  # a model need not have a schema, and may write its own
         return {}
     definitions = {f"#/$defs/{name}": each for name, each in schema.pop("$defs", {}).items()}

@@ -11,12 +11,12 @@ import json
 import math
 import re
 import sys
-import types
 import typing
 from collections.abc import Callable
 from typing import Any
 
 from mobula._names import signature_of
+from mobula._worker import hints
 from mobula.serving import BadInput
 
 # Takes a value and its place in the body, such as `.lines[0]`.
@@ -29,21 +29,15 @@ _LISTS = (list, collections.abc.Sequence, collections.abc.Collection, collection
 _MAX_SHOWN_ERRORS = 10
 
 
-def is_pydantic(wanted: Any) -> bool:
-    """Whether this is a model or a dataclass of pydantic 2, which Mobula itself does not need."""
-    return isinstance(wanted, type) and hasattr(wanted, "__pydantic_validator__")
-
-
-def pydantic_adapter(wanted: Any) -> Any:
-    return sys.modules["pydantic"].TypeAdapter(wanted)
-
-
 class BodyConverter:
     """Raises `TypeError` at its creation for a type that JSON cannot fill, and `BadInput` for a bad body."""
 
-    def __init__(self, wanted: Any) -> None:
+    def __init__(self, place: str, wanted: Any, *, is_json: bool) -> None:
         self._classes: dict[Any, Converter] = {}
-        self._root = self._converter(wanted)
+        if hints.uses_pydantic(wanted):
+            self._root = _of_pydantic(hints.pydantic_adapter(place, wanted), is_json=is_json)
+        else:
+            self._root = self._converter(hints.without_markers(wanted) if is_json else Any)
 
     def convert(self, body: Any) -> Any:
         try:
@@ -55,15 +49,13 @@ class BodyConverter:
         origin, arguments = typing.get_origin(wanted) or wanted, typing.get_args(wanted)
         if wanted in _UNCHECKED:
             return lambda value, _: value
-        if is_pydantic(origin):
-            return _of_pydantic(wanted)
         if isinstance(origin, type) and dataclasses.is_dataclass(origin):
             return self._classes.get(origin) or self._of_dataclass(origin)
         if hasattr(origin, "__required_keys__"):
             return self._classes.get(origin) or self._of_typed_dict(origin)
         if isinstance(wanted, dataclasses.InitVar):
             return self._converter(wanted.type)
-        if origin in (typing.Union, types.UnionType):
+        if origin in hints.UNIONS:
             return _first_of([self._converter(each) for each in arguments])
         if origin is typing.Literal or isinstance(origin, enum.EnumMeta):
             return _one_of(list(arguments or wanted))
@@ -109,12 +101,8 @@ class BodyConverter:
 
     def _of_typed_dict(self, wanted: Any) -> Converter:
         self._classes[wanted] = lambda value, at: _given(wanted, fields, required, value=value, at=at)
-        fields = {name: self._converter(each) for name, each in _hints(wanted).items()}
-        # `__required_keys__` overlooks a NotRequired in an annotation that is a text.
-        extras = typing.get_type_hints(wanted, include_extras=True)
-        required = [
-            name for name in fields if name in wanted.__required_keys__ and "NotRequired[" not in str(extras[name])
-        ]
+        fields = {name: self._converter(each) for name, each in hints.fields_of(wanted).items()}
+        required = hints.required_keys(wanted)
         return self._classes[wanted]
 
     def _of_dataclass(self, wanted: Any) -> Converter:
@@ -126,18 +114,11 @@ class BodyConverter:
                 raise _refusal(at, f"does not fit: {refused}") from None
 
         self._classes[wanted] = convert  # before its fields, because a class may contain itself
-        hints = _hints(wanted)
+        known = hints.fields_of(wanted)
         parameters = signature_of(wanted).parameters
-        fields = {name: self._converter(hints.get(name, Any)) for name in parameters}
+        fields = {name: self._converter(known.get(name, Any)) for name in parameters}
         required = [name for name, each in parameters.items() if each.default is each.empty]
         return convert
-
-
-def _hints(wanted: Any) -> dict[str, Any]:
-    try:
-        return typing.get_type_hints(wanted)
-    except NameError as unknown:
-        raise TypeError(f"A JSON body cannot fill {wanted.__name__}: {unknown}. Import it in its module") from None
 
 
 def _given(wanted: Any, fields: dict[str, Converter], required: list[str], *, value: Any, at: str) -> dict[str, Any]:
@@ -203,17 +184,16 @@ def _one_of(choices: list[Any]) -> Converter:
     return convert
 
 
-def _of_pydantic(wanted: Any) -> Converter:
-    adapter = pydantic_adapter(wanted)
-
-    def convert(value: Any, at: str) -> Any:
+def _of_pydantic(adapter: Any, *, is_json: bool) -> Converter:
+    def convert(value: Any, _: str) -> Any:
         try:
-            return adapter.validate_json(json.dumps(value))  # a strict model takes a date as text only from JSON
+            # A strict model takes a date as text only from JSON.
+            return adapter.validate_json(json.dumps(value)) if is_json else adapter.validate_python(value)
         except sys.modules["pydantic"].ValidationError as refused:
             reasons = []
             for error in refused.errors()[:_MAX_SHOWN_ERRORS]:
                 place = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in error["loc"])
-                reasons.append(str(_refusal(at + place, f"does not fit: {error['msg']}")))
+                reasons.append(str(_refusal(place, f"does not fit: {error['msg']}")))
             raise BadInput(". ".join(reasons)) from None
 
     return convert

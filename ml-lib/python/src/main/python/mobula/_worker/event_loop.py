@@ -18,12 +18,15 @@ class Cancelled(BaseException):
 
 
 class EventLoop:
-    def __init__(self) -> None:
+    """`cancels` says whether the stop of a call cancels its work. Otherwise a stream ends at its next element."""
+
+    def __init__(self, *, cancels: bool) -> None:
+        self._cancels = cancels
         self._loop = asyncio.new_event_loop()
         threading.Thread(target=self._loop.run_forever, name="mobula-async", daemon=True).start()
 
     def awaited(self, result: Any, call: Call, write: Callable[[Any], Any] = lambda value: value) -> Any:
-        """Calls `write` before other `async` code can change the value. The stop of the call cancels the work."""
+        """Calls `write` before other `async` code can change the value."""
         if not inspect.isawaitable(result):
             return write(result)
 
@@ -68,6 +71,8 @@ class EventLoop:
         _value_of(outcome, call)
 
     async def _stoppable(self, work: Awaitable[Any], call: Call) -> Any:
+        if not self._cancels:
+            return await work
         task = asyncio.current_task()
         is_running = True
 

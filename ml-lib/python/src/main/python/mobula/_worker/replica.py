@@ -16,6 +16,7 @@ from mobula import serving
 from mobula._flow import changed_globals
 from mobula._protocol import caller
 from mobula._values import models, pickles
+from mobula._worker.answers import AnswerWriter
 from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.call import Call, open_calls
 from mobula._worker.event_loop import Cancelled, EventLoop
@@ -97,12 +98,14 @@ class Replica:
         self._slots = _Room(settings["max_ongoing"])
         self._blocks = settings["id"].rpartition("#")[0] if settings["max_ongoing"] == 1 else None
         self._check_slot = self._slots if settings["max_ongoing"] == 1 else contextlib.nullcontext()
-        self._loop = EventLoop()
+        # Cancelling an `await` would not stop the thread behind it, and the next request would then run beside that.
+        self._loop = EventLoop(cancels=settings["max_ongoing"] > 1)
 
     def _bind(self, model: Any, routes: list[list[Any]]) -> None:
         self._model = model
         self._bodies: dict[str, str] = {}
         self._bindings: dict[str, Binding] = {}
+        self._writers: dict[str, AnswerWriter] = {}
         self._schemas: dict[str, Any] = {}
         for route in routes:
             self._add_route(*route)
@@ -112,6 +115,7 @@ class Replica:
         if style != "STREAM":
             check_streaming(name, method)
         binding = self._bindings[route] = Binding(name, method, source, path, batched=style == "BATCH")
+        self._writers[route] = AnswerWriter(name, method, style)
         self._bodies[route] = binding.parts()
         fields = None if style == "BATCH" else binding.fields
         self._schemas[route] = route_schema(method, style, fields, binding.body_type())
@@ -203,33 +207,35 @@ class Replica:
         elif style == "PICKLED":
             arguments, keywords = pickles.load(memoryview(bytearray(contents[0])))
         elif style == "BATCH":
-            batch = _Batch(name, self._bindings[heads[0]], heads[1:], iter(contents))
+            batch = _Batch(name, self._writers[heads[0]])
+            batch.read(self._bindings[heads[0]], heads[1:], iter(contents))
             if not batch.inputs:
                 return batch.write([])
             arguments, keywords, write = [], self._bindings[heads[0]].batch(batch.inputs), batch.write
         else:
             arguments, keywords = [], self._bindings[heads[0]].arguments(heads[1], iter(contents))
+            write = self._writers[heads[0]].write
         caller.this_thread.blocked_deployment = self._blocks
         result = method(*arguments, **keywords)
         if style != "STREAM" and not inspect.isawaitable(result):
             return write(result)
         if style != "STREAM":
             return cast(list[bytes], self._loop.awaited(result, _this_call(), write))
-        self._stream(name, self._loop.awaited(result, _this_call()))
+        self._stream(name, self._loop.awaited(result, _this_call()), write)
         return []
 
-    def _stream(self, name: str, result: Any) -> None:
+    def _stream(self, name: str, result: Any, write: Callable[[Any], list[bytes]]) -> None:
         """Computes an element only when Java has asked for it."""
         if isinstance(result, serving.WebResponse):
             result = [result]
         if isinstance(result, AsyncIterable):
-            self._loop.stream(result, _this_call(), write_result, _send)
+            self._loop.stream(result, _this_call(), write, _send)
             return
         _check_many(name, result, "a generator")
         elements = iter(result)
         try:
             for element in elements:
-                if not _send(write_result(element)):
+                if not _send(write(element)):
                     return
         finally:
             if close := getattr(elements, "close", None):
@@ -253,10 +259,12 @@ def _write(style: str, name: str, result: Any) -> list[bytes]:
 class _Batch:
     """The requests of a batch. One that does not fit gets its refusal, and the method gets only the others."""
 
-    def __init__(self, name: str, binding: Binding, requests: list[Any], contents: Iterator[bytes]) -> None:
-        self._name = name
+    def __init__(self, name: str, writer: AnswerWriter) -> None:
+        self._name, self._writer = name, writer
         self._refusals: list[serving.WebResponse | None] = []
         self.inputs: list[Any] = []
+
+    def read(self, binding: Binding, requests: list[Any], contents: Iterator[bytes]) -> None:
         for request in requests:
             try:
                 self.inputs.append(binding.arguments(request, contents))
@@ -266,7 +274,7 @@ class _Batch:
 
     def write(self, result: Any) -> list[bytes]:
         _check_many(self._name, result, "a list with one result for each input")
-        answers = [write_result(each) for each in result]
+        answers = [self._writer.write(each) for each in result]
         if len(answers) != len(self.inputs):
             raise ValueError(
                 f"The method {self._name} returned {len(answers)} results for a batch of {len(self.inputs)}."

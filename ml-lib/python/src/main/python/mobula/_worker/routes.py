@@ -10,18 +10,18 @@ import inspect
 import json
 import math
 import re
+import sys
 import types
 import typing
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterator
 from typing import Any
 
 from mobula._names import signature_of
 from mobula._values.values import has_times, is_numpy
-from mobula._worker.bodies import WANTED, is_pydantic
+from mobula._worker.bodies import WANTED
+from mobula._worker.hints import Method, Parameter, is_pydantic, pydantic_adapter, uses_pydantic
 from mobula.serving import BadInput, Form, Media, Part, WebResponse
-
-Method = Callable[..., Any]
 
 BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
 _TRUTHS = {"true": True, "false": False}
@@ -64,27 +64,13 @@ def check_streaming(name: str, method: Method) -> None:
         raise TypeError(f"The method {name} is a generator: list it under post-stream, get-stream or route-stream")
 
 
-def is_scalar(method: Method, parameter: inspect.Parameter) -> bool:
+def parameters_of(name: str, method: Method) -> list[Parameter]:
+    return [Parameter(name, method, each) for each in signature_of(method).parameters.values()]
+
+
+def is_scalar(parameter: Parameter) -> bool:
     """Whether the annotation, or else the default, is that of a text, a number or a boolean."""
-    wanted = annotation(method, parameter)
-    return (type(parameter.default) if wanted is parameter.empty else wanted) in tuple(WANTED)
-
-
-def whole_annotation(method: Method, parameter: inspect.Parameter) -> Any:
-    """Reads one annotation alone, because others may name what is imported only for type checkers."""
-    holder = types.SimpleNamespace(__annotations__={"it": parameter.annotation})
-    try:
-        return typing.get_type_hints(holder, getattr(inspect.unwrap(method), "__globals__", {}))["it"]
-    except (NameError, AttributeError, TypeError, SyntaxError):
-        return parameter.annotation
-
-
-def annotation(method: Method, parameter: inspect.Parameter) -> Any:
-    """Returns the annotation without `| None`."""
-    wanted = whole_annotation(method, parameter)
-    choices = [each for each in typing.get_args(wanted) if each is not type(None)]
-    is_optional = typing.get_origin(wanted) in (typing.Union, types.UnionType) and len(choices) == 1
-    return choices[0] if is_optional else wanted
+    return (parameter.type if parameter.is_annotated else type(parameter.default())) in tuple(WANTED)
 
 
 def read_body(kind: str, heads: list[list[Any]], contents: Iterator[bytes]) -> Any:
@@ -96,48 +82,73 @@ def read_body(kind: str, heads: list[list[Any]], contents: Iterator[bytes]) -> A
     return body if kind == "MEDIA" else body.data if kind == "BYTES" else json.loads(body.data)
 
 
+class _QueryParameter:
+    """Converts the texts of one parameter."""
+
+    def __init__(self, owner: str, parameter: Parameter) -> None:
+        self.parameter = parameter
+        wanted = parameter.type if parameter.is_annotated else _type_of(parameter.default())
+        self.is_list = (typing.get_origin(wanted) or wanted) is list
+        self.element = next(iter(typing.get_args(wanted)), str) if self.is_list else wanted
+        self._is_open = parameter.kind is inspect.Parameter.VAR_KEYWORD and wanted in (Any, object, str | list[str])
+        self._is_open |= parameter.kind is inspect.Parameter.VAR_KEYWORD and not parameter.is_annotated
+        if self._is_open:
+            self.element = str
+        if self.element not in WANTED or parameter.kind is inspect.Parameter.POSITIONAL_ONLY:
+            raise TypeError(
+                f"A query cannot fill the parameter {parameter.name} of {owner}: "
+                "it must be a keyword of type str, int, float or bool, or a list of one of these"
+            )
+        self.hint = parameter.hint if parameter.is_annotated else parameter.marked(wanted)
+        self._adapter = pydantic_adapter(parameter.place, self.hint) if uses_pydantic(self.hint) else None
+
+    def convert(self, name: str, given: str | list[str]) -> Any:
+        if self._is_open:
+            return given
+        texts = given if isinstance(given, list) else [given]
+        if len(texts) > 1 and not self.is_list:
+            raise BadInput(f'Parameter "{name}" is repeated')
+        if self._adapter is None:
+            values = [_converted(name, text, self.element) for text in texts]
+            return values if self.is_list else values[0]
+        try:
+            return self._adapter.validate_python(texts if self.is_list else texts[0])
+        except sys.modules["pydantic"].ValidationError as refused:
+            raise BadInput(f'Parameter "{name}" does not fit: {refused.errors()[0]["msg"]}') from None
+
+
 class Query:
     """Converts the parameters of a query to keyword arguments, by the annotations of a method."""
 
     def __init__(self, name: str, method: Method, skipped: Collection[str] = ()) -> None:
-        parameters = signature_of(method).parameters.values()
+        parameters = parameters_of(name, method)
         named = [each for each in parameters if each.kind not in GATHERING and each.name not in skipped]
+        others = [_QueryParameter(name, each) for each in parameters if each.kind is inspect.Parameter.VAR_KEYWORD]
         self._reserved = {"self", *skipped}
-        self.takes_others = any(each.kind is each.VAR_KEYWORD for each in parameters)
-        self.required = [each.name for each in named if each.default is each.empty]
-        self.types: dict[str, tuple[type, bool]] = {}
-        for each in named:
-            wanted = annotation(method, each)
-            if wanted is each.empty:
-                wanted = _type_of(each.default)
-            is_list = (typing.get_origin(wanted) or wanted) is list
-            element = next(iter(typing.get_args(wanted)), str) if is_list else wanted
-            if element not in WANTED or each.kind is each.POSITIONAL_ONLY:
-                raise TypeError(
-                    f"A query cannot fill the parameter {each.name} of {name}: "
-                    "it must be a keyword of type str, int, float or bool, or a list of one of these"
-                )
-            self.types[each.name] = element, is_list
+        self._others = others[0] if others else None
+        self.takes_others = bool(others)
+        self.named = {each.name: _QueryParameter(name, each) for each in named}
 
     def takes(self, name: str) -> bool:
-        return name in self.types or (self.takes_others and name not in self._reserved)
+        return name in self.named or (self.takes_others and name not in self._reserved)
 
     def arguments(self, query: dict[str, str | list[str]], filled: str | None = None) -> dict[str, Any]:
         """`filled` names a parameter that has another source in this request."""
         arguments = {}
         for name, given in query.items():
-            if not self.takes(name):
-                raise BadInput(f'Parameter "{name}" is unknown: the route has [{", ".join(self.types)}]')
-            element, is_list = self.types.get(name, (str, isinstance(given, list)))
-            values = [_converted(name, text, element) for text in (given if isinstance(given, list) else [given])]
-            if len(values) > 1 and not is_list:
-                raise BadInput(f'Parameter "{name}" is repeated')
-            arguments[name] = values if is_list else values[0]
-        for name in self.required:
-            if name not in arguments and name != filled:
-                if not self.types[name][1]:
+            taker = self.named.get(name, self._others)
+            if taker is None or not self.takes(name):
+                raise BadInput(f'Parameter "{name}" is unknown: the route has [{", ".join(self.named)}]')
+            arguments[name] = taker.convert(name, given)
+        for name, each in self.named.items():
+            if name in arguments or name == filled:
+                continue
+            if each.parameter.has_field_default():
+                arguments[name] = each.parameter.default()
+            elif each.parameter.is_required:
+                if not each.is_list:
                     raise BadInput(f'Parameter "{name}" is missing')
-                arguments[name] = []
+                arguments[name] = each.convert(name, [])
         return arguments
 
 

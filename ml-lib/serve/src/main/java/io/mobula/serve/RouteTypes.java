@@ -7,9 +7,10 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the Java types of a route's input and result. */
 final class RouteTypes {
@@ -36,22 +37,31 @@ final class RouteTypes {
     }
 
     /**
-     * Throws {@code IllegalArgumentException} if the route would ignore an annotation of its types. A program without Jackson 2 need not load Jackson for this.
+     * Throws {@code IllegalArgumentException} if the route would ignore an annotation of its types or its method. A program without such a library need not load Jackson for this.
      *
      * @param deployed the class of the deployment
      */
     static void check(RouteDraft route, RouteSpec spec, Class<?> deployed) {
         ClassLoader loader = route.body().getClass().getClassLoader();
-        if (!hasJackson2(loader) && !hasJackson2(deployed.getClassLoader())) return;
+        List<ClassLoader> loaders = Stream.of(loader, deployed.getClassLoader())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        boolean hasJackson2 = loaders.stream().anyMatch(RouteTypes::hasJackson2);
+        if (!hasJackson2 && loaders.stream().noneMatch(ForeignAnnotations::areKnownTo)) return;
         try {
-            of(spec, loader).ifPresent(types -> Json.checkAnnotations(types.input(), types.result()));
+            Optional<JavaRoute> types = of(spec, loader);
+            if (types.isEmpty()) return;
+            if (hasJackson2)
+                Json.checkAnnotations(types.get().input(), types.get().result());
+            ForeignAnnotations.check(spec.path(), types.get().input(), method(spec.body(), loader));
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException("The class of the route " + spec.path() + " cannot be loaded", e);
         }
     }
 
-    private static boolean hasJackson2(@Nullable ClassLoader loader) {
-        return loader != null && loader.getResource(JACKSON_2) != null;
+    private static boolean hasJackson2(ClassLoader loader) {
+        return loader.getResource(JACKSON_2) != null;
     }
 
     /** The method that declares the types of a route; empty for a constructor. That of a lambda has no type arguments. */
