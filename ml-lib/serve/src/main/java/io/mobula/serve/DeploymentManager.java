@@ -30,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,9 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 final class DeploymentManager {
     private static final Logger LOG = LoggerFactory.getLogger(DeploymentManager.class);
-
-    /** The longest time for which a restored controller holds back its table. */
-    private static final long HOLD_NANOS = 3_000_000_000L;
 
     private final Mobula mobula;
     private final ScheduledExecutorService loop;
@@ -64,13 +60,11 @@ final class DeploymentManager {
     private final Map<String, Listener> listeners = new LinkedHashMap<>();
 
     private final Histories histories = new Histories();
+    private final TableHold hold = new TableHold();
     private FleetState fleet = FleetState.EMPTY;
 
     private long table = 1;
     private @Nullable ActorHandle<Controller> self;
-
-    /** Present after a restore, while the table may list dead replicas. Routers do not get that table, because each dead replica would cost a request one retry. */
-    private OptionalLong holdsTableUntilNanos = OptionalLong.empty();
 
     DeploymentManager(Mobula mobula, ScheduledExecutorService loop) {
         this.mobula = mobula;
@@ -176,21 +170,7 @@ final class DeploymentManager {
     }
 
     CompletionStage<Table> watch(long known) {
-        return polls.table(known, holdsTableUntilNanos.isPresent() ? known : table, this::table);
-    }
-
-    /**
-     * Publishes the routing table that was held back, once all its replicas have answered or the time limit has passed.
-     */
-    private void releaseTable() {
-        if (holdsTableUntilNanos.isEmpty()) return;
-        boolean confirmed = fleet.deployments().values().stream()
-                .flatMap(deployment -> deployment.ready().stream())
-                .map(replica -> replicas.get(replica.id()))
-                .allMatch(monitor -> monitor == null || monitor.report().isPresent());
-        if (!confirmed && System.nanoTime() - holdsTableUntilNanos.getAsLong() < 0) return;
-        holdsTableUntilNanos = OptionalLong.empty();
-        polls.published(table());
+        return polls.table(known, hold.isOn() ? known : table, this::table);
     }
 
     Map<String, Optional<ModelSignature>> models() {
@@ -278,7 +258,7 @@ final class DeploymentManager {
         if (changed) runs.changed(fleet, event, step);
         fleet = step.state();
         for (FleetEffect effect : step.effects()) perform(effect);
-        releaseTable();
+        if (hold.tryEnd(fleet, replicas, System.nanoTime())) polls.published(table());
         if (changed) persist();
     }
 
@@ -296,7 +276,7 @@ final class DeploymentManager {
             case FleetEffect.KillReplica(String replica) -> kill(replica);
             case FleetEffect.Publish() -> {
                 table++;
-                if (holdsTableUntilNanos.isEmpty()) polls.published(table());
+                if (!hold.isOn()) polls.published(table());
             }
             case FleetEffect.Settle settle -> settle(settle);
             case FleetEffect.RetireVersion retire -> {
@@ -434,7 +414,7 @@ final class DeploymentManager {
         decisions.restore(state.decisions());
         runs.restored(fleet);
         table = state.table();
-        holdsTableUntilNanos = OptionalLong.of(System.nanoTime() + HOLD_NANOS);
+        hold.begin(System.nanoTime());
         state.listeners().forEach(this::listens);
 
         for (ControllerSnapshot.Live live : state.replicas()) watch(live.id(), live.handle());
