@@ -44,7 +44,7 @@ public record ConnectOptions(
         SHARED,
         /**
          * Behaves like a cluster, to find errors early: tasks run in a class loader of their own, all values are
-         * encoded, and a body that reads a static which the program assigns is refused.
+         * encoded, and a body that changes a static which the program reads is refused.
          */
         STRICT
     }

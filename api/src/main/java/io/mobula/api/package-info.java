@@ -44,8 +44,8 @@
  *   <li><b>Options come first, and the method that starts the work comes last.</b> {@code mobula.submit(body)} uses
  *       the defaults, {@code mobula.task().cpus(2).submit(body)} uses others. The same holds for {@code put},
  *       {@code start}, {@code stream} and {@code reserve}.
- *   <li><b>A body gets copies of the variables that it captures.</b> Static fields, files and environment variables
- *       are not sent.
+ *   <li><b>A body gets copies of the variables that it captures.</b> It sees the program's static fields too, but its
+ *       changes to them stay in its process.
  *   <li><b>A captured ref is a dependency.</b> The body starts when the value exists.
  *   <li><b>A task may run more than once</b>, because it is repeated when its node dies. {@code maxRetries(0)}
  *       prevents that.

@@ -191,8 +191,8 @@ public enum ErrorCode {
      */
     CAPTURE_PACKAGE_CLOSED(CaptureException.class),
     /**
-     * The task uses a <a href="{@docRoot}/../programs.html#statics">static that differs</a> on a cluster. A warning,
-     * unless checks are strict. Remedy: Capture a local copy. Return what the task changes.
+     * The task uses a <a href="{@docRoot}/../programs.html#statics">static that differs</a> on a cluster. Only a warning if
+     * the difference is not certain. Remedy: Capture a local copy. Return what the task changes.
      */
     CAPTURE_STATIC_STATE(CaptureException.class),
     /**

@@ -32,12 +32,20 @@ public interface CodeAnalysis {
     SetUse setUse(Class<?> owner, BodyCode code);
 
     /**
-     * Describes each use of a static field that behaves differently on a cluster. The texts continue a sentence that
-     * begins with the title of the body.
+     * Describes each use of a static field that behaves differently on a cluster.
      *
      * @param around further classes of the program that the body's class may not mention, such as its callers
      */
+    List<StaticState.Use> describeStaticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around);
+
+    /** The texts of {@link #describeStaticUses}. */
     List<String> staticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around);
+
+    /** See {@link StaticState#reachedFrom}. */
+    List<StaticState.Reached> reachedStatics(BodyCode code, StaticState.Program program);
+
+    /** See {@link StaticState#reachedFromObject}. */
+    List<StaticState.Reached> reachedStatics(String type, StaticState.Program program);
 
     UsedCode usedCode(UsedCode.Roots roots, ClassLoader loader);
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +42,9 @@ final class ResolvedCode {
     private volatile @Nullable Long reachedHash;
     private volatile @Nullable Long lambdaHash;
     private volatile @Nullable SetUse setUse;
-    private volatile @Nullable List<String> statics;
+    private volatile @Nullable List<StaticState.Use> statics;
     private final Map<List<String>, Long> overridesHashes = new ConcurrentHashMap<>(0);
     private final Map<Class<?>, OptionalLong> actorHashes = new ConcurrentHashMap<>(0);
-    private final AtomicBoolean staticsReported = new AtomicBoolean();
 
     private ResolvedCode(BodyCode code, Class<?> owner) throws ReflectiveOperationException {
         this.code = code;
@@ -163,19 +161,14 @@ final class ResolvedCode {
         return found;
     }
 
-    /** See {@link CodeAnalysis#staticUses}. Empty for Mobula's own bodies, which the user cannot change. */
-    List<String> statics(Collection<Class<?>> around) {
-        List<String> known = statics;
+    /** See {@link CodeAnalysis#describeStaticUses}. Empty for Mobula's own bodies, which the user cannot change. */
+    List<StaticState.Use> statics(Collection<Class<?>> around) {
+        List<StaticState.Use> known = statics;
         if (known != null) return known;
         boolean own = CaptureErrors.isOfALibrary(code) || owner.getPackage().equals(Body.class.getPackage());
-        List<String> found = own ? List.of() : InstalledAnalysis.get().staticUses(owner, code, around);
+        List<StaticState.Use> found = own ? List.of() : InstalledAnalysis.get().describeStaticUses(owner, code, around);
         statics = found;
         return found;
-    }
-
-    /** Returns true only for the first caller, who then reports the result of {@link #statics}. */
-    boolean claimStaticsReport() {
-        return !staticsReported.get() && staticsReported.compareAndSet(false, true);
     }
 
     private MethodHandle[] refFields() throws ReflectiveOperationException {

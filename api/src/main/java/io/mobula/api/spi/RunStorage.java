@@ -28,6 +28,14 @@ public interface RunStorage {
         return Providers.get().runStorage(session);
     }
 
+    /**
+     * Throws {@code CAPTURE_STATIC_STATE} if this function reads a static that the program has changed. Lasting work
+     * does not get such a value, because it would have to be stored.
+     *
+     * @param title names the work at the start of a sentence
+     */
+    default void checkStatics(String title, Object function) {}
+
     /** The project of the job. */
     ProjectName project();
 

@@ -10,19 +10,57 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of bodies that use static fields whose values differ between the program and the nodes.
+ * Finds the static fields that a body uses, because each process of a cluster has its own.
  *
- * <p>In a single JVM, a body sees the values that the program has assigned to static fields. On a cluster, each process
- * has its own static fields. The check covers the body itself, the methods of the program that it calls, its lambdas,
- * and the bodies that it holds. It reports a field that the body reads and other code changes, or the other way
- * round.
+ * <p>Sessions send the values of the {@linkplain #reachedFrom reached} fields with tasks and actors. The warnings cover
+ * the rest: a field that the body changes and other code reads, and a field that lasting work reads and other code
+ * changes. They follow the body itself, the methods of the program that it calls, its lambdas, and the bodies that it
+ * holds.
  *
- * <p>Cost: the first check of each code reads class files, which takes 1 ms or more. Run it in the background, or only
- * for strict checks.
+ * <p>Cost: the first warning or refusal for each code reads the program's class files, which takes 1 ms or more.
  */
 public final class StaticState {
+    /** The value that a class initialiser gives a field, as far as its code shows it. */
+    public enum Start {
+        CONSTANT,
+        /** A new array, or an object of {@code java.util} that was created without arguments. */
+        EMPTY,
+        COMPUTED
+    }
+
+    /**
+     * A static field that can change, and that some code can use.
+     *
+     * @param holder the name of the class that declares it
+     * @param constant the first value, if it is {@link Start#CONSTANT}
+     * @param isFilled whether this code assigns the field or may add to it, as to a cache
+     */
+    public record Reached(
+            String holder,
+            String name,
+            Start start,
+            @Nullable Object constant,
+            boolean isFilled) {}
+
+    /**
+     * A use of a static field that can behave differently on a cluster.
+     *
+     * @param text continues a sentence that begins with the title of the body
+     * @param isSent whether sending the field's value makes it right
+     */
+    public record Use(String field, String text, boolean isSent) {}
+
+    /**
+     * The classes of a program, by their internal names.
+     *
+     * @param known classes that have shown up so far. A call may reach the subclasses that they mention
+     */
+    public record Program(ClassLoader loader, Predicate<String> isOwn, Collection<String> known) {}
+
     /** The uses that were already reported, kept with the class that contains them. */
     private static final ClassValue<Set<String>> REPORTED = new ClassValue<>() {
         @Override
@@ -37,15 +75,41 @@ public final class StaticState {
 
     private StaticState() {}
 
+    /** Decides by a class's name alone, with dots or slashes. The statics of the JDK, jshell and Mobula are never sent. */
+    public static boolean mayBeSent(String holder) {
+        if (holder.startsWith("io.mobula.") || holder.startsWith("io/mobula/"))
+            return holder.startsWith("examples", "io/mobula/".length());
+        return !holder.startsWith("java.")
+                && !holder.startsWith("[")
+                && !holder.startsWith("REPL")
+                && !ClassFiles.ofTheJdk(holder);
+    }
+
+    /** The fields that this code, and the methods that it can call, use. */
+    public static List<Reached> reachedFrom(BodyCode code, Program program) {
+        return InstalledAnalysis.get().reachedStatics(code, program);
+    }
+
+    /** Like {@link #reachedFrom}, for all methods of an object of the class with this internal name. */
+    public static List<Reached> reachedFromObject(String type, Program program) {
+        return InstalledAnalysis.get().reachedStatics(type, program);
+    }
+
     /**
      * Like {@link #warnOnce}, but works on a thread of the common pool. The submitting thread must call this, because its stack shows which classes belong to the program.
      *
      * @return completes when the body was checked, and does not keep the body and its captures reachable
      */
     @CanIgnoreReturnValue
-    public static CompletableFuture<Void> warnSoon(Body body, Consumer<String> warning) {
+    public static CompletableFuture<Void> warnSoon(Body body, Predicate<Use> counts, Consumer<String> warning) {
         List<Class<?>> callers = callers();
-        return CompletableFuture.runAsync(() -> warnOnce(body, callers, warning));
+        return CompletableFuture.runAsync(() -> warnOnce(body, callers, counts, warning));
+    }
+
+    /** Like {@link #warnSoon(Body, Predicate, Consumer)}, for all uses. */
+    @CanIgnoreReturnValue
+    public static CompletableFuture<Void> warnSoon(Body body, Consumer<String> warning) {
+        return warnSoon(body, _ -> true, warning);
     }
 
     private static List<Class<?>> callers() {
@@ -57,24 +121,27 @@ public final class StaticState {
 
     /** Reports each place in the source once, as long as its class is loaded. */
     public static void warnOnce(Body body, Consumer<String> warning) {
-        warnOnce(body, callers(), warning);
+        warnOnce(body, callers(), _ -> true, warning);
     }
 
-    private static void warnOnce(Body body, Collection<Class<?>> callers, Consumer<String> warning) {
+    private static void warnOnce(
+            Body body, Collection<Class<?>> callers, Predicate<Use> counts, Consumer<String> warning) {
         ResolvedCode resolved = body.resolved();
-        if (resolved.claimStaticsReport()) {
-            Set<String> reported = REPORTED.get(resolved.owner);
-            for (String use : resolved.statics(callers)) {
-                if (reported.add(use)) warning.accept(exception(body, use).getMessage());
-            }
-        }
-        forHeldBodies(body, inner -> warnOnce(inner, callers, warning));
+        for (Use use : resolved.statics(callers))
+            if (counts.test(use) && REPORTED.get(resolved.owner).add(use.text))
+                warning.accept(exception(body, use.text).getMessage());
+        forHeldBodies(body, inner -> warnOnce(inner, callers, counts, warning));
     }
 
     /** Throws {@code CAPTURE_STATIC_STATE} if the body, or a body that it holds, uses such a static field. */
     public static void refuse(Body body) {
-        for (String use : body.resolved().statics(callers())) throw exception(body, use);
-        forHeldBodies(body, StaticState::refuse);
+        refuse(body, _ -> true);
+    }
+
+    /** Like {@link #refuse(Body)}, for some of the uses. */
+    public static void refuse(Body body, Predicate<Use> counts) {
+        for (Use use : body.resolved().statics(callers())) if (counts.test(use)) throw exception(body, use.text);
+        forHeldBodies(body, inner -> refuse(inner, counts));
     }
 
     /** Does nothing. The library serve of earlier releases calls it on a node. */

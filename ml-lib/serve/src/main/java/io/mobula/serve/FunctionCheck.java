@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.StaticState;
 import java.io.Serializable;
 import org.slf4j.Logger;
@@ -17,10 +18,12 @@ final class FunctionCheck {
 
     private FunctionCheck() {}
 
-    /** Logs a warning for each such use. In strict mode, a static field causes a {@link CaptureException} instead. */
+    /** Throws {@link CaptureException} if the program has changed such a field. Warns if only its code suggests that. */
     static void check(Mobula mobula, Serializable function) {
         Body body = Body.of(function);
         if (isEmbedded(mobula) && usesStatics(body)) refuseIfStrict(mobula, function);
+        if (StaticState.mayBeSent(body.code().owner()))
+            RunStorage.of(mobula).checkStatics("A factory or route of the deployment", function);
         StaticState.warnOnce(body, LOG::warn);
     }
 

@@ -4,6 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
+import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.reads.SeenFiles;
 import io.mobula.run.record.DryStart;
@@ -279,7 +280,10 @@ public final class Trainer {
      * @param loop the training loop; every rank runs it
      */
     public <R extends @Nullable Object> Result<R> fit(Mobula mobula, String name, TrainLoop<? extends R> loop) {
-        if (mode == Mode.DETACHED) DetachedRuns.requireCluster(mobula, "Training run " + name);
+        if (mode == Mode.DETACHED) {
+            DetachedRuns.requireCluster(mobula, "Training run " + name);
+            RunStorage.of(mobula).checkStatics("Training run " + name, loop);
+        }
         return switch (mode) {
             case PLAIN -> fitPlain(mobula, name, loop);
             case RESUME -> this.<R>saved(mobula, name, loop).resume();

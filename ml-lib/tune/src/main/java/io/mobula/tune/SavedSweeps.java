@@ -87,6 +87,7 @@ final class SavedSweeps<C, M> {
 
     /** Runs the sweep in this process, or has the cluster run it if it is detached. */
     WatchedSweep<C, M> start(SweepSetup<C, M> given) {
+        if (options.detached) RunStorage.of(mobula).checkStatics("Sweep " + name, given.trainable());
         NamedRun named = named().continuingEarlier(options.resumesEarlier ? IfChanged.REPEAT : options.ifChanged);
         WorkFacts facts = WorkFacts.of(mobula, given.trainable(), Trainable.class);
         Optional<FoundRun> run = named.find();

@@ -404,6 +404,7 @@ public final class Workflows {
         for (Signal<?> signal : workflow.program().signals())
             checks.add(new JsonChecks.Named(signal.name(), SignalWait.check(signal)));
         if (Body.isBody(workflow.function())) {
+            client.storage().checkStatics("Workflow " + workflow.name(), workflow.function());
             var _ = StaticState.warnSoon(Body.of(workflow.function()), LOG::warn);
         }
         Values values = values(workflow);

@@ -3,6 +3,7 @@ package io.mobula.bytecode;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeAnalysis;
 import io.mobula.api.spi.SetUse;
+import io.mobula.api.spi.StaticState;
 import io.mobula.api.spi.UsedCode;
 import java.util.Collection;
 import java.util.List;
@@ -47,9 +48,26 @@ public final class ClassFileAnalysis implements CodeAnalysis {
 
     @Override
     public List<String> staticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around) {
-        return StaticUseFinder.read(owner, code, around).stream()
-                .map(StaticUse::worded)
+        return describeStaticUses(owner, code, around).stream()
+                .map(StaticState.Use::text)
                 .toList();
+    }
+
+    @Override
+    public List<StaticState.Use> describeStaticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around) {
+        return StaticUseFinder.read(owner, code, around).stream()
+                .map(StaticUse::described)
+                .toList();
+    }
+
+    @Override
+    public List<StaticState.Reached> reachedStatics(BodyCode code, StaticState.Program program) {
+        return ReachedStatics.of(code, program);
+    }
+
+    @Override
+    public List<StaticState.Reached> reachedStatics(String type, StaticState.Program program) {
+        return ReachedStatics.ofObject(type, program);
     }
 
     @Override

@@ -1,13 +1,16 @@
 package io.mobula.bytecode;
 
+import io.mobula.api.spi.StaticState;
+
 /**
  * A use of a static field whose value differs between the processes of a cluster.
  *
+ * @param holder the internal name of the class with the field
  * @param field for example {@code Shapes.mutable}
  * @param line the line in the source; 0 if the class file has no line numbers
  * @param place the class that contains this line; empty if it is the body's own class
  */
-record StaticUse(String field, int line, String place, Kind kind) {
+record StaticUse(String holder, String field, int line, String place, Kind kind) {
     enum Kind {
         READS_ASSIGNABLE,
         READS_CHANGED,
@@ -19,8 +22,14 @@ record StaticUse(String field, int line, String place, Kind kind) {
 
     private static final String CAPTURE = ". Copy it to a local variable, and use that in the body";
 
+    StaticState.Use described() {
+        boolean reads = kind == Kind.READS_ASSIGNABLE || kind == Kind.READS_CHANGED;
+        return new StaticState.Use(
+                field.substring(field.indexOf('.') + 1), worded(), reads && StaticState.mayBeSent(holder));
+    }
+
     /** The warning, without the title of the body at its start. */
-    String worded() {
+    private String worded() {
         String where = line == 0 ? field : field + " in line " + line + (place.isEmpty() ? "" : " of " + place);
         return switch (kind) {
             case READS_ASSIGNABLE ->

@@ -111,7 +111,11 @@ final class StaticUseFinder {
                 .filter(access -> access.kind() == kind)
                 .findFirst()
                 .map(access -> new StaticUse(
-                        simple(access.holder()) + "." + access.field(), access.line(), place(access.method()), found));
+                        access.holder(),
+                        simple(access.holder()) + "." + access.field(),
+                        access.line(),
+                        place(access.method()),
+                        found));
     }
 
     /** The class that contains the access. Empty if it is the body's own class. */

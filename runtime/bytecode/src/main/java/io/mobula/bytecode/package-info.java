@@ -4,6 +4,7 @@
  * <ul>
  *   <li>{@link io.mobula.bytecode.ReachedCode}: has the code of a stored run changed?
  *   <li>{@link io.mobula.bytecode.UsedCodeFinder}: may a cached result be used again?
+ *   <li>{@link io.mobula.bytecode.ReachedStatics}: which static fields can the body use?
  *   <li>{@link io.mobula.bytecode.StaticUseFinder}: does the body use a static field that differs between processes?
  *   <li>{@link io.mobula.bytecode.SetUseFinder}: may the order of a set or a map matter to it?
  *   <li>{@link io.mobula.bytecode.ActorCode}: has the class of a running actor changed?

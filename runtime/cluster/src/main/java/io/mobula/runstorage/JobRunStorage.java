@@ -61,6 +61,11 @@ abstract class JobRunStorage implements StateStorage {
     }
 
     @Override
+    public void checkStatics(String title, Object function) {
+        runtime.payloads().checkLasting(title, function);
+    }
+
+    @Override
     public final ProjectName project() {
         return project;
     }

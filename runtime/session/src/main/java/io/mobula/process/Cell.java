@@ -73,6 +73,9 @@ public final class Cell {
 
     public final long number;
 
+    /** For a value that was put here: the program's functions and classes in it, whose statics its readers need. */
+    public List<Object> heldCode = List.of();
+
     /** The name for messages. If it is empty, the key is shown. */
     private final String name;
 

@@ -41,7 +41,8 @@ final class ActorStart {
         this.runtime = session.runtime();
         this.settings = settings;
         this.factory = factory;
-        runtime.warnings().check(factory);
+        if (settings.policy().detached()) runtime.warnings().checkLasting(factory);
+        else runtime.warnings().check(factory);
     }
 
     /**

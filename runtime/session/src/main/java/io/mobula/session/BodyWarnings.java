@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Warns of bodies that behave differently on a cluster: they use statics of this JVM, or share a random generator. Once for each place in the code.
+ * Warns of bodies that behave differently on a cluster: they use statics in a way that sending cannot repair, or share a random generator. Once for each place in the code.
  *
  * <p>Thread safety: any thread. Class files are read on threads of the common pool.
  */
-final class BodyWarnings {
+public final class BodyWarnings {
     private static final Logger LOG = LazyLogger.of(BodyWarnings.class);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
@@ -38,6 +38,8 @@ final class BodyWarnings {
     /** Bodies that were checked. */
     private final Set<BodyCode> seen = ConcurrentHashMap.newKeySet();
 
+    private final Set<BodyCode> seenLasting = ConcurrentHashMap.newKeySet();
+
     /** Bodies that share a random generator and were reported. */
     private final Set<BodyCode> sharing = ConcurrentHashMap.newKeySet();
 
@@ -48,6 +50,20 @@ final class BodyWarnings {
     void check(Body body) {
         if (seen.add(body.code())) begin(body);
         checkCaptures(body);
+    }
+
+    /** Like {@link #check}, for a body of lasting work, which gets none of the program's statics. */
+    public void checkLasting(Body body) {
+        if (RunningTask.current() == null && seenLasting.add(body.code())) beginLasting(body, body.held(), 0);
+        check(body);
+    }
+
+    private void beginLasting(Body body, @Nullable Object[] held, int depth) {
+        checks.add(StaticState.warnSoon(body, LOG::warn));
+        for (Object value : held) {
+            CapturedFunction inner = depth < MOST_DEPTH ? CapturedFunction.of(value) : null;
+            if (inner != null) beginLasting(inner.body(), inner.held(), depth + 1);
+        }
     }
 
     /** Checks only the captures: a library submits the same body around another function of the user's each time. */
@@ -82,7 +98,7 @@ final class BodyWarnings {
      * values assigned by other tasks could differ, and users do not read the node's log for that.
      */
     private void begin(Body body) {
-        if (RunningTask.current() == null) checks.add(StaticState.warnSoon(body, LOG::warn));
+        if (RunningTask.current() == null) checks.add(StaticState.warnSoon(body, use -> !use.isSent(), LOG::warn));
     }
 
     /** Waits a moment for checks under way: a short program would end before their warnings. */

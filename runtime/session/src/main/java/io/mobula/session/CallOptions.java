@@ -43,7 +43,8 @@ final class CallOptions {
         var key = new Key(body.code(), body.taskName(), caller.inherited());
         TaskOptions options = known.get(key);
         if (options == null) {
-            caller.runtime().warnings().check(body);
+            if (spec.detached()) caller.runtime().warnings().checkLasting(body);
+            else caller.runtime().warnings().check(body);
             if (known.size() >= MOST_KEPT) known.clear();
             options = make(key, body);
             known.put(key, options);

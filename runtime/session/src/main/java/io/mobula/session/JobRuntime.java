@@ -187,7 +187,7 @@ public final class JobRuntime {
         return options;
     }
 
-    BodyWarnings warnings() {
+    public BodyWarnings warnings() {
         return warnings;
     }
 

@@ -71,6 +71,13 @@ public interface Payloads {
     /** Throws what {@link #prepare} would throw, for a body that travels as a value. */
     void check(Body body);
 
+    /**
+     * Throws {@code CAPTURE_STATIC_STATE} if lasting work would miss a static that the program has changed.
+     *
+     * @param work a {@link Body}, or a value that holds functions
+     */
+    default void checkLasting(String title, Object work) {}
+
     /** Copies and measures values within this process. */
     Isolation isolation();
 

@@ -34,7 +34,10 @@ public final class RuntimeKeys implements KeyService {
     @Override
     public void define(Group group, KeyOptions options, Fn<String, ?> factory) {
         MobulaSession session = session(group);
-        session.checkBody(Body.of(factory));
+        session.checkOpen();
+        Body body = Body.of(factory);
+        session.runtime().payloads().checkLasting("The factory of the keys", body);
+        session.runtime().warnings().checkLasting(body);
         new KeyDefiner(session, name(group)).define(group.type(), options, factory);
     }
 

@@ -43,7 +43,7 @@ public final class DriverSession {
                 (task, _) -> new Outcome.Failed(new Failure.JobEnded()),
                 limits.backlogBytes());
         process.setReplicaNodes(() -> NodeSessions.replicaNodes(cluster.view()));
-        var payloads = new EncodedPayloads(EncodedPayloads.Code.of(loader), store, limits.inlineLimitBytes());
+        var payloads = new EncodedPayloads(EncodedPayloads.Code.ofProgram(loader), store, limits.inlineLimitBytes());
         closing = new SessionLifecycle(process, Optional.of(cluster.node()), () -> {
             process.close();
             end.run();

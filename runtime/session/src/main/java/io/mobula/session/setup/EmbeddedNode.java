@@ -85,7 +85,7 @@ public final class EmbeddedNode {
         var stored = StoredValues.withoutPeers(store, SELF);
         Payloads inside = new EncodedPayloads(EncodedPayloads.Code.of(taskLoader), stored, settings.inlineLimitBytes());
         Payloads outside =
-                new EncodedPayloads(EncodedPayloads.Code.of(programLoader), stored, settings.inlineLimitBytes());
+                new EncodedPayloads(EncodedPayloads.Code.ofProgram(programLoader), stored, settings.inlineLimitBytes());
         return open(settings, new StrictPayloads(outside, inside), stored, () -> {
             store.close();
             afterClose.run();

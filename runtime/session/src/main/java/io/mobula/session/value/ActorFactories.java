@@ -38,8 +38,11 @@ final class ActorFactories {
 
     Creation creation(Body factory, String name) {
         var port = new RefPorts.Encoding(payloads.runtime());
-        Layout captures = payloads.lay(factory, port);
-        Optional<CellRef<?>> large = captures.sizeBytes() <= inlineLimitBytes
+        Layout own = payloads.lay(factory, port);
+        Optional<Layout> withStatics = payloads.statics.addTo(factory, own, port);
+        Layout captures = withStatics.orElse(own);
+        // A static may hold a password, so it stays out of the control log.
+        Optional<CellRef<?>> large = captures.sizeBytes() <= inlineLimitBytes && withStatics.isEmpty()
                 ? Optional.empty()
                 : Optional.of(payloads.putCaptures(captures, name));
         large.ifPresent(port.kept::add);
@@ -96,7 +99,8 @@ final class ActorFactories {
             case Object[] saved -> code.codec().decodeAll(place(DurableRefCodec.value(saved)), port);
             case Object bytes -> code.codec().decodeAll(new Encoded((byte[]) bytes, List.of()), port);
         };
-        Object made = Body.of(method, captured, code.loader()).invoke();
+        Object made = Body.of(method, payloads.statics.takeFrom(captured, running), code.loader())
+                .invoke();
         if (made == null) throw new NullPointerException(text(parts[1]) + " returned null instead of an actor");
         return made;
     }

@@ -1,12 +1,9 @@
 package io.mobula.session.value;
 
-import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.CodeException;
-import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.BodyLoader;
-import io.mobula.api.spi.CaptureErrors;
 import io.mobula.api.spi.SharedMemory;
 import io.mobula.code.CallerLoader;
 import io.mobula.code.SnippetVariable;
@@ -26,6 +23,7 @@ import io.mobula.session.MobulaSession;
 import io.mobula.session.Payloads;
 import io.mobula.session.RunningTask;
 import io.mobula.session.error.Thrown;
+import io.mobula.session.statics.SentStatics;
 import io.mobula.session.stored.MissedCopy;
 import io.mobula.session.stored.StoredValues;
 import io.mobula.wire.EncodedWork;
@@ -51,15 +49,24 @@ import org.jspecify.annotations.Nullable;
  * messages; large ones stay in the store of the process that made them.
  */
 public final class EncodedPayloads implements Payloads {
-    /** A job's class loader in this process, and the codec that uses it. */
-    public record Code(ClassLoader loader, ValueCodec codec) {
+    /** A job's class loader in this process, with the codec and the statics of its classes. */
+    public record Code(ClassLoader loader, ValueCodec codec, SentStatics statics) {
         public static Code of(ClassLoader loader) {
-            return new Code(loader, new ValueCodec(loader));
+            var codec = new ValueCodec(loader);
+            return new Code(loader, codec, SentStatics.ofHost(loader, codec));
+        }
+
+        /** For a program whose bodies run with other classes, and so need its statics. */
+        public static Code ofProgram(ClassLoader loader) {
+            var codec = new ValueCodec(loader);
+            return new Code(loader, codec, SentStatics.ofProgram(loader, codec));
         }
     }
 
     /** The size of an empty list of captures: its version and its count. */
     private static final int NO_CAPTURES_BYTES = 2;
+
+    final CapturedStatics statics;
 
     private final Code code;
     private final Isolation isolation;
@@ -76,6 +83,7 @@ public final class EncodedPayloads implements Payloads {
 
     public EncodedPayloads(Code code, StoredValues store, long inlineLimitBytes) {
         this.code = code;
+        this.statics = new CapturedStatics(code);
         this.isolation = new Isolation(code.loader);
         this.bodies = new BodyLoader(code.loader);
         this.exceptions = new ExceptionCodec(code.codec);
@@ -113,7 +121,8 @@ public final class EncodedPayloads implements Payloads {
     @Override
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
         var port = new RefPorts.Encoding(runtime());
-        Layout captures = lay(body, port);
+        Layout own = lay(body, port);
+        Layout captures = statics.addTo(body, own, port).orElse(own);
         var dependencyRefs = new ArrayList<RefKey>(dependencies.size());
         for (CellRef<?> dependency : dependencies) dependencyRefs.add(port.export(dependency));
         if (captures.sizeBytes() > inlineLimitBytes) return stored(body, captures, dependencyRefs, port, result);
@@ -135,22 +144,8 @@ public final class EncodedPayloads implements Payloads {
         try {
             return code.codec.layOutCaptures(body, port);
         } catch (Unshippable refusal) {
-            throw captureException(body, refusal);
+            throw CaptureRefusal.of(body, refusal);
         }
-    }
-
-    /**
-     * Creates the exception for a captured value that cannot be sent. It names the innermost lambda, because a
-     * library's lambda may wrap the user's.
-     */
-    static CaptureException captureException(Body body, Unshippable refusal) {
-        var why = new CaptureErrors.Problem(refusal.reason(), refusal.remedy());
-        ErrorCode code =
-                refusal.code().type() == CaptureException.class ? refusal.code() : ErrorCode.CAPTURE_UNSHIPPABLE;
-        return refusal.lambda()
-                .map(in -> CaptureErrors.unshippable(code, Body.of(in.lambda()), in.index(), in.path(), why))
-                .orElseGet(() ->
-                        CaptureErrors.unshippable(code, body, refusal.index().orElse(0), refusal.path(), why));
     }
 
     /**
@@ -194,6 +189,11 @@ public final class EncodedPayloads implements Payloads {
     }
 
     @Override
+    public void checkLasting(String title, Object work) {
+        statics.checkLasting(title, work, new RefPorts.Encoding(runtime()));
+    }
+
+    @Override
     public Isolation isolation() {
         return isolation;
     }
@@ -206,6 +206,7 @@ public final class EncodedPayloads implements Payloads {
 
     @Override
     public Creation durableCreation(Body factory, String name) {
+        checkLasting("The factory of actor " + name, factory);
         var _ = runtime().files().publish();
         return factories.durableCreation(factory, name);
     }
@@ -253,6 +254,7 @@ public final class EncodedPayloads implements Payloads {
         var port = new RefPorts.Encoding(runtime());
         try {
             Layout layout = code.codec.layOut(value, port);
+            cell.heldCode = SentStatics.codeIn(layout);
             Outcome outcome = layout.sizeBytes() <= inlineLimitBytes
                     ? new Outcome.Inline(layout.encoded(), layout.refs())
                     : store(layout, cell.key(), 0, cell.name());
@@ -359,9 +361,11 @@ public final class EncodedPayloads implements Payloads {
         var work = (EncodedWork) task.push.work();
         var port = new TaskRefs(task, running);
         @Nullable
-        Object[] captured = work.captures().sizeBytes() > 0
-                ? code.codec.decodeAll(work.captures(), port)
-                : storedCaptures(task, port);
+        Object[] captured = statics.takeFrom(
+                work.captures().sizeBytes() > 0
+                        ? code.codec.decodeAll(work.captures(), port)
+                        : storedCaptures(task, port),
+                running);
         return code.loader instanceof CallerLoader both
                 ? both.code().run(work.code(), captured, arguments)
                 : bodies.body(work.code(), captured).invoke(arguments);

@@ -58,8 +58,7 @@ record SavedValueEncoder(JobRuntime runtime, ValueCodec codec, String name) {
 
     private ValueException worded(Unshippable refusal) {
         String why = refusal.lambda()
-                .map(in -> EncodedPayloads.captureException(Body.of(in.lambda()), refusal)
-                        .detail())
+                .map(in -> CaptureRefusal.of(Body.of(in.lambda()), refusal).detail())
                 .orElseGet(refusal::getMessage);
         ErrorCode code = refusal.code().type() == ValueException.class ? refusal.code() : ErrorCode.VALUE_UNSHIPPABLE;
         return new ValueException(code, "Could not save " + name + ": " + why, null);

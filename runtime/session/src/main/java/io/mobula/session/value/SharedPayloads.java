@@ -110,7 +110,7 @@ public final class SharedPayloads implements Payloads {
             checkCaptured(body);
             return isolation.copy(body);
         } catch (Unshippable refusal) {
-            throw EncodedPayloads.captureException(body, refusal);
+            throw CaptureRefusal.of(body, refusal);
         }
     }
 
@@ -134,7 +134,7 @@ public final class SharedPayloads implements Payloads {
             factory.dependencies(refs::add);
             return new Creation(opaque(number), refs, () -> factories.remove(number));
         } catch (Unshippable refusal) {
-            throw EncodedPayloads.captureException(factory, refusal);
+            throw CaptureRefusal.of(factory, refusal);
         }
     }
 

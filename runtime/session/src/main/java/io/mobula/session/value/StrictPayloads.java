@@ -63,7 +63,7 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
-        StaticState.refuse(body);
+        StaticState.refuse(body, use -> !use.isSent());
         return here().prepare(body, dependencies, result, again);
     }
 
@@ -119,8 +119,13 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public void check(Body body) {
-        StaticState.refuse(body);
+        StaticState.refuse(body, use -> !use.isSent());
         here().check(body);
+    }
+
+    @Override
+    public void checkLasting(String title, Object work) {
+        here().checkLasting(title, work);
     }
 
     @Override
@@ -130,7 +135,7 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public Creation creation(Body factory, String name) {
-        StaticState.refuse(factory);
+        StaticState.refuse(factory, use -> !use.isSent());
         return here().creation(factory, name);
     }
 

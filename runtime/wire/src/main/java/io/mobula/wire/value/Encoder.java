@@ -4,15 +4,18 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.resource.PlacementGroup;
+import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.code.ReachedSnippets;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.RefKey;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,8 @@ final class Encoder {
     private @Nullable IdentityNumbers shapes;
     private @Nullable IdentityNumbers lambdas;
     private @Nullable Set<RefKey> refs;
+    private @Nullable List<BodyCode> lambdaCodes;
+    private boolean hasRandomGenerator;
 
     /** Handles of objects being written that a reader creates after their parts. No part may refer back to them. */
     private int[] unfinished = {};
@@ -86,6 +91,7 @@ final class Encoder {
             sink.u8(tag);
             return true;
         }
+        if (value instanceof Random) hasRandomGenerator = true;
         if (!mapValues.isEmpty()) checkNotInSavedMap(value);
         if (objects == null) objects = new IdentityNumbers();
         int number = objects.numberOrAdd(value);
@@ -164,6 +170,12 @@ final class Encoder {
         return number < 0;
     }
 
+    /** Notes the code of a lambda whose class is new. */
+    void found(BodyCode lambda) {
+        if (lambdaCodes == null) lambdaCodes = new ArrayList<>(2);
+        lambdaCodes.add(lambda);
+    }
+
     void name(String name) {
         sink.bytes(name.getBytes(StandardCharsets.UTF_8));
     }
@@ -197,6 +209,11 @@ final class Encoder {
 
     Layout finish() {
         sink.finish();
-        return new Layout(sink, refs == null ? List.of() : List.copyOf(refs), shapes);
+        return new Layout(
+                sink,
+                refs == null ? List.of() : List.copyOf(refs),
+                shapes,
+                lambdaCodes == null ? List.of() : lambdaCodes,
+                hasRandomGenerator);
     }
 }

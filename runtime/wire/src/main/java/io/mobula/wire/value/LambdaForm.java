@@ -21,6 +21,7 @@ final class LambdaForm extends Form.WriteOnly {
     private final Class<?> type;
     private final MethodHandle writeReplace;
     private volatile @Nullable LambdaSite site;
+    private volatile @Nullable BodyCode code;
 
     private LambdaForm(Class<?> type, MethodHandle writeReplace) {
         this.type = type;
@@ -50,13 +51,11 @@ final class LambdaForm extends Form.WriteOnly {
     void write(Encoder out, Object value) {
         if (!out.beginWhole(value, Tag.LAMBDA)) return;
         SerializedLambda parts = parts(value);
-        if (out.snippets != null)
-            out.snippets.add(new BodyCode(
-                    parts.getImplClass(),
-                    parts.getImplMethodName(),
-                    parts.getImplMethodSignature(),
-                    parts.getImplMethodKind()));
-        if (out.writeLambda(type)) LambdaSite.write(out, parts);
+        if (out.snippets != null) out.snippets.add(code(parts));
+        if (out.writeLambda(type)) {
+            LambdaSite.write(out, parts);
+            out.found(code(parts));
+        }
         int i = 0;
         try {
             for (; i < parts.getCapturedArgCount(); i++) out.write(parts.getCapturedArg(i));
@@ -83,6 +82,17 @@ final class LambdaForm extends Form.WriteOnly {
             throw refusal.inLambda(value, i);
         }
         return same ? value : site(parts).make(captured);
+    }
+
+    private BodyCode code(SerializedLambda parts) {
+        BodyCode known = code;
+        if (known == null)
+            code = known = new BodyCode(
+                    parts.getImplClass(),
+                    parts.getImplMethodName(),
+                    parts.getImplMethodSignature(),
+                    parts.getImplMethodKind());
+        return known;
     }
 
     private LambdaSite site(SerializedLambda parts) {

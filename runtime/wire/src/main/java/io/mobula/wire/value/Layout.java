@@ -1,8 +1,10 @@
 package io.mobula.wire.value;
 
+import io.mobula.api.spi.BodyCode;
 import io.mobula.code.Blob;
 import io.mobula.core.id.RefKey;
 import java.lang.foreign.MemorySegment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -18,11 +20,20 @@ public final class Layout {
     private final ByteSink sink;
     private final List<RefKey> refs;
     private final @Nullable IdentityNumbers shapes;
+    private final List<BodyCode> lambdas;
+    private final boolean hasRandomGenerator;
 
-    Layout(ByteSink sink, List<RefKey> refs, @Nullable IdentityNumbers shapes) {
+    Layout(
+            ByteSink sink,
+            List<RefKey> refs,
+            @Nullable IdentityNumbers shapes,
+            List<BodyCode> lambdas,
+            boolean hasRandomGenerator) {
         this.sink = sink;
         this.refs = refs;
         this.shapes = shapes;
+        this.lambdas = lambdas;
+        this.hasRandomGenerator = hasRandomGenerator;
     }
 
     public long sizeBytes() {
@@ -32,6 +43,24 @@ public final class Layout {
     /** The refs inside the value, each once, in order of first appearance. */
     public List<RefKey> refs() {
         return refs;
+    }
+
+    /** The code of the lambdas within the value. */
+    public List<BodyCode> lambdas() {
+        return lambdas;
+    }
+
+    /** The record and bean classes within the value. */
+    public List<Class<?>> objectClasses() {
+        if (shapes == null) return List.of();
+        var types = new ArrayList<Class<?>>(shapes.size());
+        shapes.forEach(shape -> types.add(((Shape) shape).type()));
+        return types;
+    }
+
+    /** Whether the value contains a {@link java.util.Random}. */
+    public boolean hasRandomGenerator() {
+        return hasRandomGenerator;
     }
 
     /** Visits the fields of each record and bean class within the value. */

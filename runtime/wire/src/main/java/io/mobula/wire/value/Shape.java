@@ -37,6 +37,10 @@ final class Shape {
         return new Shape(type, fields, true);
     }
 
+    Class<?> type() {
+        return type;
+    }
+
     /** A hash of the fields' names and types, which detects bytes written by another version of the class. */
     static int fingerprint(List<FieldAccessor> fields) {
         var text = new StringBuilder();

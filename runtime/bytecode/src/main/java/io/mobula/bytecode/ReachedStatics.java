@@ -1,0 +1,250 @@
+package io.mobula.bytecode;
+
+import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.ClassFiles;
+import io.mobula.api.spi.StaticState.Program;
+import io.mobula.api.spi.StaticState.Reached;
+import io.mobula.api.spi.StaticState.Start;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ConstantDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the static fields of the program that some code can use, and that can change. It reads only the methods that
+ * this code can reach. Confined to one thread.
+ */
+final class ReachedStatics {
+    private static final String INITIALISER = "<clinit>";
+    private static final Set<String> FILLS = Set.of("put", "putIfAbsent", "computeIfAbsent", "compute", "merge", "add");
+    private static final Set<String> OF_OBJECT = Set.of("toString", "equals", "hashCode");
+    private static final Set<String> PLAIN_SUPERTYPES =
+            Set.of("java/lang/Object", "java/lang/Record", "java/lang/Enum", "java/io/Serializable");
+
+    private record Method(ClassModel type, MethodModel model) {}
+
+    private record Field(ClassModel type, FieldModel model) {}
+
+    private record VirtualCall(String owner, String name, String descriptor) {}
+
+    private final ProgramClasses classes;
+    private final Collection<String> known;
+    private final Set<MethodModel> reached = new HashSet<>();
+    private final ArrayDeque<Method> waiting = new ArrayDeque<>();
+    private final Set<ClassModel> read = new LinkedHashSet<>();
+    private final Set<VirtualCall> virtualCalls = new LinkedHashSet<>();
+    private final Set<Field> fields = new LinkedHashSet<>();
+    private final Set<Field> filled = new HashSet<>();
+
+    private ReachedStatics(Program program) {
+        this.classes = new ProgramClasses(new ClassFiles(program.loader()), program.isOwn());
+        this.known = program.known();
+    }
+
+    static List<Reached> of(BodyCode code, Program program) {
+        var finder = new ReachedStatics(program);
+        finder.call(code.owner(), code.name(), code.descriptor(), true);
+        return finder.finish();
+    }
+
+    /** Any code that has the object may call any of its methods. */
+    static List<Reached> ofObject(String type, Program program) {
+        var finder = new ReachedStatics(program);
+        finder.addInstanceMethods(type, method -> !method.flags().has(AccessFlag.PRIVATE));
+        return finder.finish();
+    }
+
+    private List<Reached> finish() {
+        do {
+            while (!waiting.isEmpty()) read(waiting.remove());
+            addOverrides();
+        } while (!waiting.isEmpty());
+        return fields.stream().map(this::describe).toList();
+    }
+
+    private void add(ClassModel type, MethodModel method) {
+        if (reached.add(method)) waiting.add(new Method(type, method));
+    }
+
+    private void call(String owner, String name, String descriptor, boolean mayBeOverridden) {
+        if (name.equals(ConstantDescs.INIT_NAME)) created(owner);
+        for (ClassModel type : classes.withSupertypes(owner)) {
+            Optional<MethodModel> method = ClassFiles.method(type, name, descriptor);
+            if (method.isEmpty()) continue;
+            add(type, method.get());
+            if (mayBeOverridden && canBeOverridden(type, method.get()))
+                virtualCalls.add(new VirtualCall(owner, name, descriptor));
+            return;
+        }
+    }
+
+    private static boolean canBeOverridden(ClassModel type, MethodModel method) {
+        return isInstanceMethod(method)
+                && !type.flags().has(AccessFlag.FINAL)
+                && !method.flags().has(AccessFlag.PRIVATE);
+    }
+
+    private static boolean isInstanceMethod(MethodModel method) {
+        return !method.flags().has(AccessFlag.STATIC) && !method.methodName().equalsString(ConstantDescs.INIT_NAME);
+    }
+
+    /** Libraries can call those methods of a new object that they have declared. */
+    private void created(String type) {
+        boolean extendsLibrary = classes.withSupertypes(type).stream()
+                .flatMap(each -> supertypes(each).stream())
+                .anyMatch(name ->
+                        !PLAIN_SUPERTYPES.contains(name) && classes.find(name).isEmpty());
+        addInstanceMethods(
+                type,
+                method -> extendsLibrary
+                        ? method.flags().has(AccessFlag.PUBLIC)
+                                || method.flags().has(AccessFlag.PROTECTED)
+                        : OF_OBJECT.contains(method.methodName().stringValue()));
+    }
+
+    private static List<String> supertypes(ClassModel type) {
+        var names = new ArrayList<String>();
+        type.superclass().ifPresent(parent -> names.add(parent.asInternalName()));
+        for (ClassEntry each : type.interfaces()) names.add(each.asInternalName());
+        return names;
+    }
+
+    private void addInstanceMethods(String name, Predicate<MethodModel> wanted) {
+        for (ClassModel type : classes.withSupertypes(name))
+            for (MethodModel method : type.methods())
+                if (isInstanceMethod(method) && wanted.test(method)) add(type, method);
+    }
+
+    /** The receiver of a call may be of any subclass that the reached or known classes mention. */
+    private void addOverrides() {
+        if (virtualCalls.isEmpty()) return;
+        for (String name : known) classes.find(name).ifPresent(read::add);
+        Set<String> mentioned = new LinkedHashSet<>();
+        for (ClassModel type : read)
+            for (var constant : type.constantPool())
+                if (constant instanceof ClassEntry other) mentioned.add(other.asInternalName());
+        for (String name : mentioned)
+            for (ClassModel supertype : classes.withSupertypes(name))
+                for (VirtualCall call : virtualCalls)
+                    if (supertype.thisClass().name().equalsString(call.owner))
+                        call(name, call.name, call.descriptor, false);
+    }
+
+    private void read(Method method) {
+        read.add(method.type);
+        if (method.model.code().isEmpty()) return;
+        boolean initialises = method.model.methodName().equalsString(INITIALISER);
+        var used = new ArrayList<Field>();
+        boolean fills = false;
+        for (CodeElement element : method.model.code().get()) {
+            if (element instanceof InvokeInstruction call) {
+                String name = call.name().stringValue();
+                fills |= FILLS.contains(name);
+                call(call.owner().asInternalName(), name, call.type().stringValue(), true);
+            } else if (element instanceof InvokeDynamicInstruction site) {
+                for (ConstantDesc argument : site.bootstrapArgs())
+                    if (argument instanceof DirectMethodHandleDesc handle) call(handle);
+            } else if (element instanceof FieldInstruction access && isStatic(access)) {
+                if (initialises && access.owner().equals(method.type.thisClass())) continue;
+                declaration(access).ifPresent(field -> {
+                    used.add(field);
+                    if (access.opcode() == Opcode.PUTSTATIC) filled.add(field);
+                });
+            }
+        }
+        for (Field field : used) {
+            ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(initialiser -> add(field.type, initialiser));
+            if (!canChange(field.model)) continue;
+            fields.add(field);
+            if (fills && isFinal(field.model)) filled.add(field);
+        }
+    }
+
+    private void call(DirectMethodHandleDesc handle) {
+        String owner = handle.owner().descriptorString();
+        if (owner.startsWith("L"))
+            call(owner.substring(1, owner.length() - 1), handle.methodName(), handle.lookupDescriptor(), true);
+    }
+
+    private static boolean isStatic(FieldInstruction access) {
+        return access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC;
+    }
+
+    private Optional<Field> declaration(FieldInstruction access) {
+        for (ClassModel type : classes.withSupertypes(access.owner().asInternalName()))
+            for (FieldModel field : type.fields())
+                if (field.fieldName().equalsString(access.name().stringValue()))
+                    return Optional.of(new Field(type, field));
+        return Optional.empty();
+    }
+
+    private static boolean canChange(FieldModel field) {
+        if (field.flags().has(AccessFlag.SYNTHETIC)
+                || field.fieldName().stringValue().startsWith("$")) return false;
+        return !isFinal(field)
+                || !(field.fieldTypeSymbol().isPrimitive()
+                        || field.fieldTypeSymbol().equals(ConstantDescs.CD_String));
+    }
+
+    private static boolean isFinal(FieldModel field) {
+        return field.flags().has(AccessFlag.FINAL);
+    }
+
+    private Reached describe(Field field) {
+        var statements = new ArrayList<List<Instruction>>();
+        ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(method -> {
+            var initialiser = new ClassInitialiser(field.type, method);
+            for (var range : initialiser.statementsFor(field.model.fieldName().stringValue()))
+                statements.add(initialiser.code().in(range));
+        });
+        if (statements.isEmpty())
+            return describe(field, Start.CONSTANT, field.model.fieldTypeSymbol().isPrimitive() ? 0 : null);
+        List<Instruction> only = statements.size() == 1 ? statements.getFirst() : List.of();
+        if (only.size() == 2 && only.getFirst() instanceof ConstantInstruction constant) {
+            if (constant.opcode() == Opcode.ACONST_NULL) return describe(field, Start.CONSTANT, null);
+            ConstantDesc value = constant.constantValue();
+            if (value instanceof Number || value instanceof String) return describe(field, Start.CONSTANT, value);
+        }
+        boolean isEmpty = only.size() == 4
+                && only.getFirst() instanceof NewObjectInstruction created
+                && created.className().asInternalName().startsWith("java/util/");
+        isEmpty |= only.size() > 2 && createsArray(only.get(only.size() - 2));
+        return describe(field, isEmpty ? Start.EMPTY : Start.COMPUTED, null);
+    }
+
+    private static boolean createsArray(Instruction instruction) {
+        Opcode opcode = instruction.opcode();
+        return opcode == Opcode.NEWARRAY || opcode == Opcode.ANEWARRAY || opcode == Opcode.MULTIANEWARRAY;
+    }
+
+    private Reached describe(Field field, Start start, @Nullable Object constant) {
+        return new Reached(
+                field.type.thisClass().asInternalName().replace('/', '.'),
+                field.model.fieldName().stringValue(),
+                start,
+                constant,
+                filled.contains(field));
+    }
+}

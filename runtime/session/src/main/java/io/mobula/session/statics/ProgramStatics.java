@@ -1,0 +1,157 @@
+package io.mobula.session.statics;
+
+import io.mobula.api.error.CaptureException;
+import io.mobula.api.error.ErrorCode;
+import io.mobula.api.spi.Body;
+import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.StaticState;
+import io.mobula.api.spi.StaticState.Reached;
+import io.mobula.system.LazyLogger;
+import io.mobula.wire.value.ValueCodec;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+
+/** Reads the statics of the program that a body can use. It initialises no class. Thread safety: any thread. */
+final class ProgramStatics {
+    private static final Logger LOG = LazyLogger.of(ProgramStatics.class);
+    /** The longest chain of final fields that is followed into objects. */
+    private static final int MAX_DEPTH = 4;
+
+    private final ClassLoader loader;
+    private final ValueCodec codec;
+    private final OwnClasses own;
+    /** By the code of a function, or by the class of an object. */
+    private final Map<Object, List<Reached>> reached = new ConcurrentHashMap<>();
+    /** By the path of a static field, once its class is initialised. */
+    private final Map<String, List<WatchedPlace>> watched = new ConcurrentHashMap<>();
+
+    private final Set<String> knownClasses = ConcurrentHashMap.newKeySet();
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    ProgramStatics(ClassLoader loader, ValueCodec codec) {
+        this.loader = loader;
+        this.codec = codec;
+        this.own = new OwnClasses(loader);
+    }
+
+    /** @param roots the code of the body and of its lambdas, and then the classes of its objects */
+    Collection<StaticValue> read(Body body, List<Object> roots) {
+        Map<String, StaticValue> values = null;
+        for (Object root : roots) {
+            for (Reached field : reachedFrom(root)) {
+                if (values == null) values = new LinkedHashMap<>();
+                for (WatchedPlace each : places(field)) {
+                    try {
+                        Optional<StaticValue> value = each.read();
+                        if (value.isPresent()) values.put(each.place.path(), value.get());
+                        else if (each.isLeft() && warned.add(each.place.path())) warnIfChanged(body, field);
+                    } catch (WatchedPlace.Unsent unsent) {
+                        if (!field.isFilled()) report(each.place, unsendable(body, each.place, unsent), root);
+                    }
+                }
+            }
+        }
+        return values == null ? List.of() : values.values();
+    }
+
+    /** Throws if lasting work would miss a change that the program has certainly made. */
+    void refuseChanged(String title, List<Object> roots) {
+        for (Object root : roots)
+            for (Reached field : reachedFrom(root))
+                for (WatchedPlace each : places(field)) {
+                    if (field.isFilled() || !each.isChanged()) continue;
+                    String message =
+                            title + " reads the static " + each.place.title() + ", which the program has changed."
+                                    + " Work that outlives the program would get the value of the initialiser."
+                                    + " Capture a local copy, or pass the value as input";
+                    report(each.place, message, root);
+                }
+    }
+
+    /** Without the value to compare, only the program's code can show a change. */
+    private static void warnIfChanged(Body body, Reached field) {
+        var _ = StaticState.warnSoon(body, use -> use.field().equals(field.name()), LOG::warn);
+    }
+
+    private static String unsendable(Body body, Place place, WatchedPlace.Unsent unsent) {
+        return body.facts().title() + " reads the static " + place.title()
+                + ", which the program has changed, but its value cannot be sent: " + unsent.getMessage()
+                + ". Capture a local copy, or create the object in the body or in the field's initialiser";
+    }
+
+    /** Only warns for a captured object, because the body may call none of its methods. */
+    private void report(Place place, String message, Object root) {
+        var refusal = new CaptureException(ErrorCode.CAPTURE_STATIC_STATE, message, null);
+        if (root instanceof BodyCode) throw refusal;
+        if (warned.add(place.path())) LOG.warn(refusal.getMessage());
+    }
+
+    private List<Reached> reachedFrom(Object root) {
+        List<Reached> known = reached.get(root);
+        return known != null ? known : search(root);
+    }
+
+    private synchronized List<Reached> search(Object root) {
+        if (root instanceof BodyCode code
+                && (code.name().startsWith("lambda$") || code.name().contains("$lambda")))
+            own.addPackageOf(code.owner());
+        else own.addCaller();
+        String type = root instanceof BodyCode code ? code.owner() : OwnClasses.internalName((Class<?>) root);
+        // A new class may bring further implementations of the methods that earlier bodies call.
+        if (own.contains(type) && knownClasses.add(type)) reached.clear();
+        var program = new StaticState.Program(loader, own::contains, knownClasses);
+        List<Reached> found = root instanceof BodyCode code
+                ? StaticState.reachedFrom(code, program)
+                : StaticState.reachedFromObject(type, program);
+        reached.put(root, found);
+        return found;
+    }
+
+    private List<WatchedPlace> places(Reached field) {
+        String path = field.holder() + "/" + field.name();
+        List<WatchedPlace> known = watched.get(path);
+        if (known != null) return known;
+        Optional<Place> place = Place.of(path, loader);
+        if (place.isPresent() && !isInitialised(place.get().field())) return List.of();
+        var found = new ArrayList<WatchedPlace>();
+        if (place.isPresent()) addPlaces(place.get(), Optional.of(field), 0, found);
+        return watched.computeIfAbsent(path, _ -> found);
+    }
+
+    private void addPlaces(Place place, Optional<Reached> field, int depth, List<WatchedPlace> found) {
+        Object value = place.get();
+        if (!place.isFinal()
+                || (value != null
+                        && (Place.isContainer(value)
+                                || value.getClass().getPackageName().equals("java.util"))))
+            found.add(new WatchedPlace(place, field, codec, own));
+        else if (value != null && depth < MAX_DEPTH && own.contains(OwnClasses.internalName(value.getClass())))
+            for (Place part : place.parts()) addPlaces(part, Optional.empty(), depth + 1, found);
+    }
+
+    /**
+     * A class that the program has not used has nothing to send, and its initialiser may be meant only for the nodes. The
+     * JDK has no method for this question, but gives such a field a special kind of handle.
+     */
+    private static boolean isInitialised(Field field) {
+        try {
+            ProgramStatics.class.getModule().addReads(field.getDeclaringClass().getModule());
+            return !MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
+                    .unreflectVarHandle(field)
+                    .getClass()
+                    .getName()
+                    .endsWith("LazyInitializingVarHandle");
+        } catch (IllegalAccessException closed) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.mobula.session.statics;
+
+import io.mobula.api.spi.Body;
+import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.StaticState;
+import io.mobula.wire.value.Layout;
+import io.mobula.wire.value.ValueCodec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the program's statics to the captured values of a body, as one further value, and takes them out again. The
+ * program sends what it has. Any other process passes on what it has received. Thread safety: any thread.
+ */
+public final class SentStatics {
+    /** The first element of the further value. */
+    private static final String MARK = "\0io.mobula.statics";
+
+    private final ValueCodec codec;
+    private final ReceivedStatics received;
+    /** Null outside the program. */
+    private final @Nullable ProgramStatics program;
+
+    private SentStatics(ClassLoader loader, ValueCodec codec, @Nullable ProgramStatics program) {
+        this.codec = codec;
+        this.received = new ReceivedStatics(loader, codec);
+        this.program = program;
+    }
+
+    public static SentStatics ofProgram(ClassLoader loader, ValueCodec codec) {
+        return new SentStatics(loader, codec, new ProgramStatics(loader, codec));
+    }
+
+    public static SentStatics ofHost(ClassLoader loader, ValueCodec codec) {
+        return new SentStatics(loader, codec, null);
+    }
+
+    /**
+     * Returns the captured values with the statics; empty if the body needs none. Throws {@code CAPTURE_STATIC_STATE} if
+     * the program has changed one to a value that cannot be sent.
+     *
+     * @param captures the body's encoded values, which show the functions and objects that it holds
+     * @param behindRefs the {@link #codeIn} the values that this process has put, and whose refs the body holds
+     */
+    public Optional<@Nullable Object[]> addTo(Body body, Layout captures, List<Object> behindRefs) {
+        // jshell's variables are statics too, but they travel with its snippets.
+        if (codec.carriesSnippets() || (program == null && received.all().isEmpty())) return Optional.empty();
+        var roots = new ArrayList<Object>(2);
+        if (StaticState.mayBeSent(body.code().owner())) roots.add(body.code());
+        roots.addAll(codeIn(captures));
+        roots.addAll(behindRefs);
+        if (roots.isEmpty()) return Optional.empty();
+        Collection<StaticValue> values = program == null ? received.all() : program.read(body, roots);
+        if (values.isEmpty()) return Optional.empty();
+
+        // Setting a field runs the initialiser of its class, which may read the numbers and texts of other classes.
+        var sorted = new ArrayList<>(values);
+        sorted.sort(Comparator.comparingInt(value -> value.bytes().length));
+        List<Object> parts = new ArrayList<>(List.of(MARK));
+        for (StaticValue value : sorted) parts.add(value.toParts());
+        @Nullable Object[] all = Arrays.copyOf(body.captured(), body.captured().length + 1, Object[].class);
+        all[all.length - 1] = parts.toArray();
+        return Optional.of(all);
+    }
+
+    /** Whether this process is the program. */
+    public boolean isOfProgram() {
+        return program != null && !codec.carriesSnippets();
+    }
+
+    /**
+     * Throws {@code CAPTURE_STATIC_STATE} if the program has changed a static that lasting work reads.
+     *
+     * @param roots the {@link #codeIn} the work
+     */
+    public void refuseChanged(String title, List<Object> roots) {
+        if (program != null) program.refuseChanged(title, roots);
+    }
+
+    /** The code of the program's lambdas in a value, and the classes of its objects. */
+    public static List<Object> codeIn(Layout value) {
+        var found = new ArrayList<Object>(0);
+        for (BodyCode lambda : value.lambdas()) if (StaticState.mayBeSent(lambda.owner())) found.add(lambda);
+        for (Class<?> type : value.objectClasses()) if (StaticState.mayBeSent(type.getName())) found.add(type);
+        return found.isEmpty() ? List.of() : found;
+    }
+
+    /** Sets the statics that came with these values, and returns the body's own values. */
+    public @Nullable Object[] takeFrom(@Nullable Object[] values) {
+        if (!hasStatics(values)) return values;
+        var parts = (Object[]) Objects.requireNonNull(values[values.length - 1]);
+        for (int i = 1; i < parts.length; i++) received.take(StaticValue.of((Object[]) parts[i]));
+        return dropFrom(values);
+    }
+
+    /** Returns the body's own values, and leaves the statics of this process as they are. */
+    public static @Nullable Object[] dropFrom(@Nullable Object[] values) {
+        return hasStatics(values) ? Arrays.copyOf(values, values.length - 1) : values;
+    }
+
+    private static boolean hasStatics(@Nullable Object[] values) {
+        return values.length > 0
+                && values[values.length - 1] instanceof Object[] last
+                && last.length > 1
+                && MARK.equals(last[0]);
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Sends the values of a program's static fields with the bodies that can use them.
+ *
+ * <p>Class files only say which fields to look at. The real values decide what is sent, and what is refused. Each value
+ * has a version, which grows when the program changes it. A process takes each version once, so the changes of its own
+ * bodies, such as a filled cache, last until the program changes that field.
+ */
+@NullMarked
+package io.mobula.session.statics;
+
+import org.jspecify.annotations.NullMarked;

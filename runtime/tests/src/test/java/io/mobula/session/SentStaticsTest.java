@@ -1,0 +1,34 @@
+package io.mobula.session;
+
+import com.acme.Settings;
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Bodies see the program's statics, although they run with classes of their own. */
+class SentStaticsTest {
+    private static void check(ConnectOptions options) throws Exception {
+        try (Mobula mobula = Mobula.connect(options)) {
+            Settings.bodiesSeeThePresentValues(mobula);
+            Settings.allKindsOfBodiesSeeThem(mobula);
+            Settings.cachesAndHoldersStayOnTheNodes(mobula);
+            Settings.processesKeepTheirOwnGenerators(mobula);
+            Settings.lastingWorkRefusesAChangedValue(mobula);
+            Settings.aValueThatCannotTravelIsRefused(mobula);
+        }
+    }
+
+    @Test
+    void inStrictMode() throws Exception {
+        check(ConnectOptions.strict());
+    }
+
+    @Test
+    void onANode(@TempDir Path place) throws Exception {
+        try (LoneNode node = LoneNode.start(place)) {
+            check(node.options());
+        }
+    }
+}
