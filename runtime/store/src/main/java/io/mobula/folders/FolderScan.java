@@ -7,6 +7,7 @@ import io.mobula.code.Sha256;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
+import io.mobula.system.FileTrees;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,12 +97,12 @@ final class FolderScan {
         return placeholders;
     }
 
-    /** New rules may affect the whole folder. */
+    /** New rules may affect the whole folder. A name that is not in UTF-8 can be found only by listing its folder. */
     private String withKnownParent(String path) {
         String parent = Entries.parent(path);
         boolean hasRules = path.endsWith(".gitignore") || path.endsWith(IgnoreRules.OWN_FILE);
         boolean isKnown = parent.isEmpty() || index.entry(parent).getKind() == FileKind.FOLDER;
-        return isKnown && !hasRules ? path : withKnownParent(parent);
+        return isKnown && !hasRules && path.indexOf('\uFFFD') < 0 ? path : withKnownParent(parent);
     }
 
     /** The choice for a path and all folders above it. */
@@ -224,10 +225,17 @@ final class FolderScan {
         for (Path entry : entries) {
             String name = String.valueOf(entry.getFileName());
             if (name.indexOf('\uFFFD') < 0) visit(Entries.child(path, name), entry);
-            else if (selectionIn(path).choose(entry, FileKind.FILE) == Selection.Choice.SEND)
-                throw new IOException("the name of " + entry + " is not valid UTF-8. Rename it");
+            else if (selectionIn(path).choose(entry, FileKind.FILE) == Selection.Choice.SEND) throw refuseName(entry);
         }
         openFolders.remove(real);
+    }
+
+    /** Work has made such an entry in a copy. If it stayed, all later work there would fail too. */
+    private IOException refuseName(Path entry) throws IOException {
+        String problem = "the name of " + index.root().relativize(entry) + " is not valid UTF-8. ";
+        if (links != Links.SKIP_OUTWARD) return new IOException(problem + "Rename it");
+        FileTrees.delete(entry);
+        return new IOException(problem + "The node has deleted it. Write it under another name");
     }
 
     private void add(FileEntry entry) {

@@ -64,6 +64,17 @@ class PlaceholdersTest {
         }
     }
 
+    @Test
+    void aNameThatCannotTravelFailsOnlyTheWorkThatHasMadeIt() throws Throwable {
+        var touch = new ProcessBuilder("sh", "-c", "touch \"$(printf 'caf\\351')\"").directory(copy.toFile());
+        String message = assertThrows(
+                        JobException.class, () -> run(() -> touch.start().waitFor()))
+                .getMessage();
+        assertTrue(message.contains("is not valid UTF-8"), message);
+        run(() -> write(copy, "later", "new"));
+        assertEquals("new", Files.readString(project.resolve("later")));
+    }
+
     /** Runs a body as an executor does. */
     private void run(Executable body) throws Throwable {
         node.await(cluster.server.publish());
