@@ -60,6 +60,22 @@ def test_a_retry_takes_the_present_code_and_keeps_finished_steps_and_the_input()
         mobula.retry(run, with_divisor(2), if_changed="repeat", from_step="divide")
 
 
+def test_a_run_whose_step_has_other_arguments_names_the_remedy_of_python():
+    def with_rate(rate):
+        @mobula.workflow
+        def rated(w):
+            return w.task("same", abs, rate), w.options(retry=0).task("divide", divmod, 1, rate)
+
+        return rated
+
+    run = mobula.start(with_rate(0))
+    with pytest.raises(mobula.RunFailed, match=r"mobula\.retry\(run, workflow\)"):
+        run.result()
+    with pytest.raises(mobula.RunFailed, match=r'(?s)same.*retry\(from_step="same"\)') as failure:
+        mobula.retry(run, with_rate(2)).result()
+    assert failure.value.code == "STEP_CODE_CHANGED"
+
+
 def test_a_schedule_starts_the_code_of_its_program_with_its_input(tmp_path):
     calls = tmp_path / "calls"
 

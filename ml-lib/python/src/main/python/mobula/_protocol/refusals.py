@@ -37,6 +37,7 @@ _PYTHON_WORDS = {
     "Test the trainable with a single configuration, or set retry(…)": "Fix the function, or set retry",
     "Run.retryFrom(path)": "retry(from_step=path)",
     "so --if-changed has no effect": "so if_changed has no effect",
+    "When the cause is fixed, Run.retry()": "After an edit, call mobula.retry(run, workflow). Otherwise Run.retry()",
     "maxRetries(0)": "max_retries=0",
     "Raise maxRetries": "Raise max_retries",
     "getOrStart(…) or find(…)": "get_if_exists=True or get_actor(…)",

@@ -52,19 +52,22 @@ public record RunQuestions(Run<?> run) implements Asks {
         return Map.of("path", step.path(), "state", Words.of(step.state()), "attempts", step.attempts());
     }
 
+    /** Java's own remedy for changed code names only Java's methods. */
+    private String why(WorkflowException failure) {
+        if (failure.code() != WorkflowException.Code.STEP_CODE_CHANGED) return String.valueOf(failure.getMessage());
+        return ("Run %s has failed: %s. Restore the earlier code, or mark the change with w.patched. Without a change, the"
+                        + " code between steps does not do the same each time, as in a loop over a set."
+                        + " retry(from_step=\"%s\") runs the step again")
+                .formatted(run.id(), run.status().note(), failure.step().orElse(""));
+    }
+
     /** @param limit nanoseconds, or {@code None} */
     private Map<String, ?> outcome(Received limit) {
         try {
             return Collections.singletonMap(
                     "value", limit.value() instanceof Long nanos ? run.result(Duration.ofNanos(nanos)) : run.result());
         } catch (WorkflowException failure) {
-            return Map.of(
-                    "code",
-                    failure.codeName(),
-                    "step",
-                    failure.step().orElse(""),
-                    "why",
-                    String.valueOf(failure.getMessage()));
+            return Map.of("code", failure.codeName(), "step", failure.step().orElse(""), "why", why(failure));
         }
     }
 }
