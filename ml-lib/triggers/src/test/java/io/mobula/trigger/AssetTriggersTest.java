@@ -127,6 +127,25 @@ class AssetTriggersTest {
     }
 
     @Test
+    void aStepThatRewritesItsInputIsNotRepeatedAtOnce(@TempDir Path data) throws IOException, InterruptedException {
+        String file = Files.writeString(data.resolve("count.txt"), "|").toString();
+        rig.workflows.register(Workflow.define(
+                "count",
+                Void.class,
+                (w, _) -> w.task("count").produces("count").run(() -> {
+                    String count = Files.readString(Path.of(file));
+                    Files.writeString(Path.of(file), count + "|");
+                    return RAN.add(count);
+                })));
+        rig.triggers.setJson(Trigger.stale("fresh", "count"), "count", Optional.empty());
+        assertEquals(List.of("|"), triedAfter(LOOK));
+        assertEquals(List.of(), triedAfter(LOOK));
+        String problem = rig.triggers.status("fresh").problem();
+        assertTrue(problem.contains("count.txt has changed while the step ran"), problem);
+        assertEquals(List.of("||"), triedAfter(Duration.ofMinutes(15)));
+    }
+
+    @Test
     void aStaleAssetIsRefreshedAndAFailedDayPauses() throws InterruptedException {
         FAILING.add("2026-02-27");
         rig.clock.addAndGet(Duration.ofDays(1).minusMinutes(5).toMillis());

@@ -3,6 +3,8 @@ package io.mobula.run.refresh;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.asset.Staleness;
+import io.mobula.run.asset.StoredVersion;
+import io.mobula.run.log.StepReads;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.view.Words;
 import java.util.List;
@@ -34,6 +36,15 @@ public record RefreshJob(
                 .anyMatch(address -> reader.current(address)
                         .map(made -> !Staleness.own(made, reader).isEmpty())
                         .orElse(true));
+    }
+
+    /** Whether a file has changed that its last run may have changed itself. Then the next run may leave it due too. */
+    public boolean mayStayDue(AssetReader reader) {
+        return addresses().stream()
+                .flatMap(address -> reader.current(address).flatMap(StoredVersion::producer).stream())
+                .filter(step -> !step.changedReads().isEmpty())
+                .flatMap(step -> step.reads().orElse(StepReads.NONE).reads().stream())
+                .anyMatch(read -> read.isEdited() || read.kind() == StepReads.Kind.READ_BACK);
     }
 
     /** Why it is due, in words. */

@@ -6,6 +6,7 @@ import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetAddress;
 import io.mobula.run.asset.AssetReader;
 import io.mobula.run.duty.Wake;
+import io.mobula.run.refresh.RefreshJob;
 import io.mobula.run.refresh.RefreshPlan;
 import io.mobula.run.refresh.RefreshProgress;
 import io.mobula.run.refresh.RefreshRequest;
@@ -19,6 +20,7 @@ import io.mobula.trigger.log.TriggerStore;
 import io.mobula.workflow.catalog.FileLook;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * Starts a refresh when a part of an asset can be made, and the trigger's previous refresh has ended. Jobs that have failed
- * are left out for a while, so that they neither repeat without pause nor hold back the others.
+ * are left out for a while, so that they neither repeat without pause nor hold back the others. So are jobs that
+ * may make their own assets stale.
  */
 final class StaleAsset implements CauseFinder {
     private static final Duration RETRY_PAUSE = Duration.ofMinutes(15);
@@ -80,18 +83,22 @@ final class StaleAsset implements CauseFinder {
                 .orElse(Set.of());
         RefreshRequest request = request(trigger.definition().inputJson());
         RefreshPlan plan = watch(request);
-        Map<String, String> obstacles = plan.obstacles(failed);
+        Set<String> paused = new HashSet<>(failed);
+        for (RefreshJob job : plan.jobs()) if (isRecent && job.mayStayDue(plan.reader())) paused.add(job.id());
+        Map<String, String> obstacles = plan.obstacles(paused);
         if (obstacles.size() < plan.jobs().size()) {
-            Set<String> leftOut = failed.stream().filter(obstacles::containsKey).collect(Collectors.toSet());
+            Set<String> leftOut = paused.stream().filter(obstacles::containsKey).collect(Collectors.toSet());
             var _ = start(trigger, request, plan, leftOut);
             return true;
         }
-        plan.jobs().stream()
-                .findFirst()
-                .ifPresent(job -> problem = "It cannot make " + job + ": " + obstacles.get(job.id())
-                        + (failed.contains(job.id())
-                                ? ". `mobula runs list --state failed` has the run" + remedy
-                                : ""));
+        if (plan.jobs().isEmpty()) return false;
+        RefreshJob job = plan.jobs().iterator().next();
+        if (paused.contains(job.id()) && job.mayStayDue(plan.reader()))
+            problem = "The step of " + job + " may make it stale itself: "
+                    + String.join("; ", job.reasons(plan.reader())) + remedy;
+        else
+            problem = "It cannot make " + job + ": " + obstacles.get(job.id())
+                    + (failed.contains(job.id()) ? ". `mobula runs list --state failed` has the run" + remedy : "");
         return false;
     }
 
