@@ -63,7 +63,7 @@ describe('the page of a program', () => {
   test('the figures of a stopped job stay', async () => {
     cluster.mobula('stop', 'straggler');
     await page.getByRole('tab', { name: 'Progress' }).click();
-    await stat('Tasks ended', '22 of 22');
+    await stat('Tasks ended', /21 of 22.*1 cancelled or never run/);
     await page.getByRole('img', { name: '18 finished, 3 failed, 1 cancelled' }).waitFor();
   });
 
@@ -92,17 +92,14 @@ describe('the page of a program', () => {
 
   test('a program from outside the cluster keeps its name and its page after its end', async () => {
     cluster.run('browser/SlowPrograms.java', 'short');
-    const visitor = (await newAdmin(browser, cluster)).page; // Chromium reports the 404 of the job as an error.
-    await visitor.goto('/jobs');
-    const rows = visitor.getByRole('table', { name: 'Ended programs' }).locator('tbody tr');
-    await rows.getByText('SlowPrograms').click();
-    await visitor.getByRole('heading', { name: 'SlowPrograms' }).waitFor();
-    await visitor.getByText('The program has ended').waitFor();
-    await visitor.locator('.stat', { hasText: '3 of 3' }).waitFor();
-    await visitor.close();
+    await page.goto('/jobs?state=ENDED');
+    await page.getByRole('table', { name: 'Jobs' }).getByText('SlowPrograms', { exact: true }).click();
+    await page.getByRole('heading', { name: 'SlowPrograms' }).waitFor();
+    await page.getByText('The program has ended').waitFor();
+    await stat('Tasks ended', '3 of 3');
   });
 
-  test('a Python program that fails in two places shows both lines, with their tracebacks', async () => {
+  test('a Python program that fails in two places and is killed shows both lines, and that it was lost', async () => {
     const program = await cluster.startPython('failing.py');
     try {
       await page.goto('/jobs');
@@ -118,6 +115,13 @@ describe('the page of a program', () => {
     } finally {
       program.kill('SIGKILL');
     }
+    await page.getByText('The program was lost: its Python process was killed').waitFor();
+    await page.goto('/');
+    await page.getByText('The program was lost').waitFor();
+    await page.getByRole('link', { name: 'failing.py' }).first().click();
+    await page.getByText('The program was lost').waitFor();
+    await stat('Tasks ended', '1 cancelled or never run');
+    for (const line of ['return row["age"]', 'return json.loads(text)']) await page.getByText(line).waitFor();
   });
 
   test('the page says that the counts of a dead node are missing', async () => {

@@ -6,7 +6,7 @@ import { formatDateTime } from '../../text/format';
 import { isDriverId, nodeLink } from '../cluster/links';
 import { JobLog, TaskLog } from '../logs/logs';
 import { ActorTable } from './ActorTable';
-import { useEndedPrograms } from './endings';
+import { Ending } from './Ending';
 import { GroupTable } from './GroupTable';
 import { JobProgress } from './JobProgress';
 import { ObjectTable } from './ObjectTable';
@@ -14,8 +14,11 @@ import { TaskTable } from './TaskTable';
 
 type Job = Schemas['Job'];
 
+/** The outcome of a program may arrive a moment after the news that it has left. */
+const hasOutcome = ({ ended, state }: Job) => ended !== undefined && state !== 'ENDED';
+
 export function JobPage({ id }: { id: string }) {
-  const job = useGet('/api/v1/jobs/{id}', { path: { id } }, { until: ({ ended }) => ended !== undefined });
+  const job = useGet('/api/v1/jobs/{id}', { path: { id } }, { until: hasOutcome });
   const driver = job.data?.driver ?? id;
   if (job.error?.status === 404 && isDriverId(driver)) return <UnlistedProgram driver={driver} />;
   return (
@@ -39,14 +42,12 @@ export function JobPage({ id }: { id: string }) {
   );
 }
 
-/** A program that was started outside the cluster leaves the list of jobs when it ends. Its work stays on the nodes. */
+/** The cluster forgets a program with the node to which it connected. Its work stays on the other nodes. */
 function UnlistedProgram({ driver }: { driver: string }) {
-  const [end] = useEndedPrograms(driver);
   const scope = { job: driver };
   return (
-    <Page title={end?.name ?? driver} parents={[{ label: 'Jobs', to: '/jobs' }]}>
-      <Notice tone="idle" title={end ? 'The program has ended' : 'The program is not connected'}>
-        {end && `${formatDateTime(end.time)}: ${end.cause}. `}
+    <Page title={driver} parents={[{ label: 'Jobs', to: '/jobs' }]}>
+      <Notice tone="idle" title="The program is not connected">
         This page shows what the nodes still have of its work.
       </Notice>
       <Tabs
@@ -98,11 +99,7 @@ function Details({ job }: { job: Job }) {
   );
   return (
     <>
-      {job.cause && job.ended && (
-        <Notice tone={job.state === 'FAILED' ? 'bad' : 'idle'}>
-          The job has {job.state === 'FAILED' ? 'failed' : 'ended'}: {job.cause}
-        </Notice>
-      )}
+      <Ending job={job} />
       {waits.map((wait, index) => (
         <Notice key={index} tone="warn">
           <span className="wrap">{wait.text}</span>

@@ -6,7 +6,6 @@ import { Card, Empty, Loaded, Notice, Stat, StateBadge, StateBar, Stats, Table, 
 import { ABSENT, formatCount, formatDuration, formatShare, plural } from '../../text/format';
 import { nodeLink, silentNotice } from '../cluster/links';
 import { formatStep } from '../runs/run';
-import { useNodesGoneSince } from './endings';
 import { Errors } from './Errors';
 import { TaskStream } from './TaskStream';
 import './jobs.css';
@@ -17,7 +16,9 @@ type Totals = Schemas['TaskTotals'];
 /** The server sends no more. A larger job is drawn in sums, without asking for bars each second. */
 const MAX_BARS = 1_500;
 
-const ended = ({ finished, failed, cancelled }: Totals) => finished + failed + cancelled;
+/** A cancelled task has not reached its end, and may never have run. */
+const ended = ({ finished, failed }: Totals) => finished + failed;
+const openTasks = (tasks: Totals) => tasks.total - ended(tasks) - tasks.cancelled;
 const showTasks = (name: string, state?: string) =>
   setQuery({ tab: 'tasks', 'task-name': name === '(others)' ? undefined : name, 'task-state': state });
 
@@ -57,7 +58,7 @@ export function JobProgress({ id }: { id: string }) {
             <TaskStream
               job={job}
               showsBars={bars && (view === 'tasks' || !lacksBars)}
-              isAtWork={ended(job.tasks) < job.tasks.total}
+              isAtWork={openTasks(job.tasks) > 0}
             />
             {job.errors.length > 0 && <Errors errors={job.errors} showTasks={showTasks} />}
             <div className="columns job-tables">
@@ -72,7 +73,10 @@ export function JobProgress({ id }: { id: string }) {
 }
 
 function GoneNodes({ job }: { job: Progress }) {
-  const gone = useNodesGoneSince(Math.min(...job.nodes.map(({ load }) => load[0]?.from ?? Infinity)));
+  const began = Math.min(...job.nodes.map(({ load }) => load[0]?.from ?? Infinity));
+  const events = useGet('/api/v1/events', { query: { kind: 'NODE_GONE', limit: 200 } }, { everyMillis: 5000 });
+  const since = events.data?.items.filter(({ time }) => Date.parse(time) > began);
+  const gone = [...new Set(since?.map(({ subject }) => subject))];
   if (gone.length === 0) return null;
   return (
     <Notice tone="warn">
@@ -83,7 +87,7 @@ function GoneNodes({ job }: { job: Progress }) {
 }
 
 function Summary({ job: { tasks, maps, timeLeft, errors } }: { job: Progress }) {
-  const open = tasks.total - ended(tasks);
+  const open = openTasks(tasks);
   const [cause] = errors;
   return (
     <Stats>
@@ -100,6 +104,7 @@ function Summary({ job: { tasks, maps, timeLeft, errors } }: { job: Progress }) 
       {maps.length === 0 && (
         <Stat label="Tasks ended" value={formatCount(ended(tasks))} unit={`of ${formatCount(tasks.total)}`}>
           <TotalsBar tasks={tasks} />
+          {tasks.cancelled > 0 && `${formatCount(tasks.cancelled)} cancelled or never run`}
         </Stat>
       )}
       <Stat label="Tasks running" value={formatCount(tasks.running)}>

@@ -1,19 +1,7 @@
 import { api, body } from '../../api/client';
 import { navigate, path } from '../../app/router';
-import {
-  ActionButton,
-  Ago,
-  Card,
-  Elapsed,
-  Empty,
-  NameInput,
-  Page,
-  PagedTable,
-  StateBadge,
-  Table,
-} from '../../components';
-import { nodeLink, silentNotice, useKnownJobs, WithJobNames } from '../cluster/links';
-import { useEndedPrograms } from './endings';
+import { ActionButton, Ago, Elapsed, Empty, NameInput, Page, PagedTable, StateBadge } from '../../components';
+import { nodeLink, silentNotice } from '../cluster/links';
 
 export function JobsPage() {
   return (
@@ -24,7 +12,11 @@ export function JobsPage() {
         params={{}}
         filters={[
           { name: 'name', label: 'Search jobs' },
-          { name: 'state', label: 'State', choices: ['RUNNING', 'STOPPING', 'SUCCEEDED', 'FAILED', 'STOPPED'] },
+          {
+            name: 'state',
+            label: 'State',
+            choices: ['RUNNING', 'STOPPING', 'SUCCEEDED', 'FAILED', 'STOPPED', 'CANCELLED', 'LOST', 'ENDED'],
+          },
         ]}
         above={silentNotice}
         rowKey={(job) => job.id}
@@ -49,36 +41,11 @@ export function JobsPage() {
         ]}
         empty={
           <Empty title="No jobs" command="mobula submit app.jar">
-            This list has submitted jars, and the programs that are connected now.
+            This list has submitted jars, and the programs that have connected to the cluster.
           </Empty>
         }
       />
-      <WithJobNames>
-        <EndedPrograms />
-      </WithJobNames>
     </Page>
-  );
-}
-
-/** A program that was started outside the cluster leaves the list of jobs when it ends. */
-function EndedPrograms() {
-  const listed = new Set(useKnownJobs().map(({ driver }) => driver));
-  const programs = useEndedPrograms().filter(({ driver }) => !listed.has(driver));
-  if (programs.length === 0) return null;
-  return (
-    <Card title="Ended programs" hint="The latest that were started outside the cluster" flush>
-      <Table
-        label="Ended programs"
-        rows={programs}
-        maxHeight={400}
-        rowLink={({ driver }) => path`/jobs/${driver}`}
-        columns={[
-          { header: 'Program', cell: ({ name }) => name },
-          { header: 'Cause', grow: true, wideOnly: true, cell: ({ cause }) => cause },
-          { header: 'Ended', numeric: true, cell: ({ time }) => <Ago time={time} /> },
-        ]}
-      />
-    </Card>
   );
 }
 

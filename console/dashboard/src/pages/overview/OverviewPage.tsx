@@ -42,6 +42,11 @@ function OverviewPage() {
     { query: { state: 'FAILED', limit: MAX_SHOWN } },
     { ...onCluster, everyMillis: 5000 },
   );
+  const lostJobs = useGet(
+    '/api/v1/jobs',
+    { query: { state: 'LOST', limit: MAX_SHOWN } },
+    { ...onCluster, everyMillis: 5000 },
+  );
   const serving = useGet('/api/v1/serving', {}, { ...onCluster, everyMillis: 10_000 });
   const deployments = serving.data?.deployments ?? [];
   const active = runs.data?.items ?? [];
@@ -98,7 +103,10 @@ function OverviewPage() {
         <Section title="Latest failures" of={either(failedRuns, failedJobs)} flush>
           {() => (
             <Feed
-              items={failuresOf(failedRuns.data?.items ?? [], failedJobs.data?.items ?? [])}
+              items={failuresOf(
+                failedRuns.data?.items ?? [],
+                [failedJobs, lostJobs].flatMap(({ data }) => data?.items ?? []),
+              )}
               empty={<Empty title="Nothing has failed" />}
             />
           )}

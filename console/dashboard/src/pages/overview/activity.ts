@@ -63,13 +63,13 @@ export function waitsOf(
   return [...ofTasks, ...ofJobs, ...ofRuns];
 }
 
-/** The latest failed runs and jobs, the newest first. */
+/** The latest failed runs, and failed or lost jobs, the newest first. */
 export function failuresOf(runs: Schemas['Run'][], jobs: Schemas['Job'][]): FeedItem[] {
   return [
     ...runs.map((run) => ({ subject: runSubject(run), text: run.error ?? run.note, time: run.since })),
-    ...jobs.map(({ id, name, cause, started, ended }) => ({
+    ...jobs.map(({ id, name, state, cause, started, ended }) => ({
       subject: { name, kind: 'job', to: path`/jobs/${id}` },
-      text: cause,
+      text: state === 'LOST' ? `The program was lost: ${cause}` : cause,
       time: ended ?? started,
     })),
   ]

@@ -45,10 +45,10 @@ class ChildJvm:
             "PYTHON_START_FAILED", f"Mobula's JVM has ended with exit code {code}. `mobula version` shows why"
         )
 
-    def end(self) -> None:
-        """Leaves the channel open, because it may still have the last messages."""
+    def end(self, last_words: str = "") -> None:
+        """Writes the words to its input. Leaves the channel open, because it may still have the last messages."""
         try:
-            self.process.communicate(timeout=MAX_EXIT_SECONDS)
+            self.process.communicate(last_words.encode(errors="replace"), timeout=MAX_EXIT_SECONDS)
         except subprocess.TimeoutExpired:
             self.process.kill()
             self.process.wait()

@@ -29,6 +29,8 @@ class ProgramConnection(Connection):
     """
 
     copy_threads = min(4, os.cpu_count() or 1)
+    program_end = "ENDED"
+    """Tells the JVM what became of the program. A JVM that is told nothing reports the program as lost."""
 
     def __init__(
         self, shows_output: bool, java_options: Sequence[str] = (), variables: Mapping[str, str] | None = None
@@ -92,7 +94,7 @@ class ProgramConnection(Connection):
         self._writer.join(MAX_EXIT_SECONDS)
         with contextlib.suppress(OSError):
             self._socket.shutdown(socket.SHUT_WR)
-        self._jvm.end()
+        self._jvm.end(self.program_end)
         self._inbox.await_end(MAX_EXIT_SECONDS)  # it prints the last lines
         super().close()
         memory.unmap_unused()

@@ -19,7 +19,7 @@ from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection
 from mobula._protocol.connection import Connection
 from mobula._protocol.program_connection import ProgramConnection
-from mobula._remote import options
+from mobula._remote import ending, options
 from mobula._remote.settings import ProgramSettings, variables
 from mobula._settings.folder import is_local
 from mobula._settings.variables import refuse_misspelt
@@ -169,6 +169,8 @@ def _start(address: str | None, shows_output: bool, given: options.Given, wanted
         raise
     _cluster, _variables = settings.get("address"), options.variables(given)
     _selection = wanted._replace(address=None if address == "auto" else address).with_defaults()
+    if _cluster:
+        ending.watch()
     if _cluster and "IPython" in sys.modules and (shell := sys.modules["IPython"].get_ipython()):
         shell.events.register("post_run_cell", _await_output)
     return opened
@@ -295,12 +297,20 @@ def _settings(opened: Connection, address: str | None, given: options.Given) -> 
     }
 
 
-@atexit.register
 def shutdown() -> None:
     """Ends the tasks and actors of this program, and its JVM. Does nothing inside a task or an actor."""
+    _end(ending.at_shutdown())
+
+
+@atexit.register
+def _end_at_exit() -> None:
+    _end(ending.at_exit())
+
+
+def _end(program_end: str) -> None:
     with _lock:
         if isinstance(opened := connection.active, ProgramConnection):
-            connection.active = None
+            connection.active, opened.program_end = None, program_end
             with contextlib.closing(opened):
                 _await_sends(opened)
 

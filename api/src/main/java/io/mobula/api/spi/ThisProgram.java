@@ -21,6 +21,12 @@ public final class ThisProgram {
     /** A system property: true if {@code mobula run} has started the program, whose files then travel. */
     public static final String IS_LAUNCHED = "io.mobula.program.launched";
 
+    /**
+     * A system property that is set when the program's outcome is known: {@code SUCCEEDED}, {@code FAILED},
+     * {@code CANCELLED} or {@code LOST}, and then the cause. A session that closes later tells it to the cluster.
+     */
+    public static final String END = "io.mobula.program.end";
+
     private record WarmRun(ClassLoader loader, Optional<Path> terminal, Deque<Runnable> resets) {}
 
     private static final Deque<Runnable> RESETS_OF_ALL = new ConcurrentLinkedDeque<>();

@@ -55,6 +55,13 @@ final class EventsCommand extends ProjectTargetedCommand {
     @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;
 
+    /** A line of {@code --json}. */
+    public record Shown(long epochMillis, String severity, String source, String subject, String text) {
+        static Shown of(Event event) {
+            return new Shown(event.epochMillis(), event.severity(), event.source(), event.subject(), event.text());
+        }
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         WatchSource.EventReader reader = services.watch().get().events(cluster.target(), begin());
@@ -86,7 +93,8 @@ final class EventsCommand extends ProjectTargetedCommand {
     }
 
     private void print(List<Event> events) {
-        for (Event event : events) console.line(json ? JsonMapper.shared().writeValueAsString(event) : line(event));
+        for (Event event : events)
+            console.line(json ? JsonMapper.shared().writeValueAsString(Shown.of(event)) : line(event));
     }
 
     /** Formats an event, such as {@code 2026-11-30 21:45:01  ERROR    node-1  node-2 (node-2.1) died: …}. */

@@ -65,7 +65,12 @@ final class ClusterEvents implements EventReader {
                         && !serverSessions.contains(event.subject()))
                 .filter(event -> event.key().isEmpty() || isNew(event.key()))
                 .map(event -> new Event(
-                        event.epochMillis(), event.severity().name(), event.source(), event.subject(), event.text()))
+                        event.epochMillis(),
+                        event.severity().name(),
+                        event.source(),
+                        event.subject(),
+                        event.text(),
+                        event.facts()))
                 .toList();
     }
 

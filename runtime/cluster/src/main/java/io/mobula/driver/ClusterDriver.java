@@ -45,6 +45,7 @@ import io.mobula.link.SessionLinks;
 import io.mobula.link.ViewAddresses;
 import io.mobula.output.Printed;
 import io.mobula.process.DirectoryClient;
+import io.mobula.report.ProgramEnd;
 import io.mobula.runstorage.ClusterRunStorage;
 import io.mobula.session.JobRuntime;
 import io.mobula.session.setup.DriverSession;
@@ -240,7 +241,12 @@ public final class ClusterDriver implements AutoCloseable {
 
     private void tellExit() {
         attachment.tellExit();
+        setEnd(ProgramEnds.atExit());
         reporter.ifPresent(JobReporter::report);
+    }
+
+    private void setEnd(Optional<ProgramEnd> end) {
+        if (end.isPresent() && reporter.isPresent()) reporter.get().setEnd(end.get());
     }
 
     private static Optional<String> submittedAs() {
@@ -376,6 +382,7 @@ public final class ClusterDriver implements AutoCloseable {
     @Override
     public void close() {
         atExit.close();
+        setEnd(ProgramEnds.told());
         reporter.ifPresent(JobReporter::close);
         journal.close();
         output.close();

@@ -3,6 +3,7 @@ package io.mobula.launch;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.UserCache;
 import io.mobula.code.SourceLoader;
+import io.mobula.reuse.PlatformThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ public final class Launcher {
             ThisProgram.setProperty(ThisProgram.IS_LAUNCHED, "true");
             ThisProgram.setProperty("sun.java.command", (app + " " + String.join(" ", arguments)).strip());
             return () -> {
-                main.run(arguments.toArray(String[]::new));
+                run(main);
                 return 0;
             };
         } catch (LaunchFailure failure) {
@@ -88,6 +89,21 @@ public final class Launcher {
         } catch (IOException unreadable) {
             return failing(app + " cannot be read: " + unreadable);
         }
+    }
+
+    /** Notes the outcome for a session that is still open. A thread that outlives the main method may yet change it. */
+    private void run(MainMethod main) throws Throwable {
+        List<Thread> before = PlatformThreads.running();
+        try {
+            main.run(arguments.toArray(String[]::new));
+        } catch (Throwable uncaught) {
+            ThisProgram.setProperty(
+                    ThisProgram.END,
+                    "FAILED it threw ".concat(uncaught.getClass().getName()));
+            throw uncaught;
+        }
+        for (Thread thread : PlatformThreads.running()) if (!thread.isDaemon() && !before.contains(thread)) return;
+        ThisProgram.setProperty(ThisProgram.END, "SUCCEEDED");
     }
 
     private static Start failing(String message) {

@@ -10,6 +10,7 @@ import io.mobula.output.PendingLines;
 import io.mobula.output.ProcessStreams;
 import io.mobula.output.TaskOutputs;
 import io.mobula.project.JobProjects;
+import io.mobula.report.EventFields;
 import io.mobula.report.Job;
 import io.mobula.report.JobReport;
 import io.mobula.report.Span;
@@ -124,6 +125,8 @@ final class NodeRecords implements AutoCloseable {
     void keep(JobReport report) {
         long nowMillis = System.currentTimeMillis();
         histories.add(report, nowMillis);
+        if (report.end().isPresent() && report.job().equals(report.process()))
+            add(ClusterNews.outcome(report.job(), report.end().get()));
         if (!report.isLast()) Threads.virtual("job-load").start(() -> histories.measure(report.job(), nowMillis));
     }
 
@@ -169,8 +172,11 @@ final class NodeRecords implements AutoCloseable {
     void heard(ControlEvent event) {
         if (event instanceof ControlEvent.Died died)
             histories.died(died.process().toString());
-        for (ClusterNews.Notice each : news.heard(event))
-            events.add(each.severity(), each.subject(), each.text(), each.key());
+        for (ClusterNews.Notice each : news.heard(event)) add(each);
+    }
+
+    private void add(ClusterNews.Notice notice) {
+        events.add(notice.severity(), notice.subject(), notice.text(), notice.key(), notice.facts());
     }
 
     /** Sets this process's id. Must be called before the first control event. */
@@ -195,8 +201,7 @@ final class NodeRecords implements AutoCloseable {
 
     /** Records this process's join, under the same key as other nodes record it. */
     void joined(String name, ProcessId self, String address) {
-        ClusterNews.Notice own = ClusterNews.joined(name, self, address);
-        events.add(own.severity(), own.subject(), own.text(), own.key());
+        add(ClusterNews.joined(name, self, address));
         String before = System.getenv(ExitCode.BEFORE);
         if (before != null)
             events.add(
@@ -215,7 +220,10 @@ final class NodeRecords implements AutoCloseable {
                 Severity.INFO,
                 driver.process().toString(),
                 "job %s began: %s, pid %d".formatted(driver.name(), driver.process(), driver.pid()),
-                "began " + driver.process());
+                "began " + driver.process(),
+                driver.name().startsWith("mobula ")
+                        ? EventFields.of(EventFields.Kind.COMMAND_BEGAN)
+                        : EventFields.programBegan(driver.name()));
     }
 
     void submitted(SubmitAnswer.Listed listed) {

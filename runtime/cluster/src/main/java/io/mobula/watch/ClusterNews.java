@@ -14,6 +14,10 @@ import io.mobula.core.id.GroupId;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.ActorEnd;
 import io.mobula.report.Counts;
+import io.mobula.report.EventFields;
+import io.mobula.report.EventFields.Kind;
+import io.mobula.report.ProgramEnd;
+import io.mobula.report.ProgramEnd.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +44,9 @@ public final class ClusterNews {
     private static final Pattern LIBRARY_ACTOR =
             Pattern.compile("io\\.mobula\\.(data|run|serve|train|tune|workflow)\\..+");
 
+    /** The detail of the death of a driver that has announced its exit, but has not closed its session. */
+    public static final String PROGRAM_EXITED = "its program has exited";
+
     private static final String PROGRAM_ENDED = "its program has ended";
 
     /**
@@ -53,7 +60,11 @@ public final class ClusterNews {
      *
      * @param key identifies the event; the same on every node
      */
-    public record Notice(String key, Severity severity, String subject, String text) {}
+    public record Notice(String key, Severity severity, String subject, String text, EventFields facts) {
+        Notice(String key, Severity severity, String subject, String text) {
+            this(key, severity, subject, text, EventFields.NONE);
+        }
+    }
 
     private final Function<ProcessId, ProjectName> projects;
     private final Map<ProcessId, String> names = new HashMap<>();
@@ -123,7 +134,8 @@ public final class ClusterNews {
 
     private void died(ControlEvent.Died died, List<Notice> news) {
         ProcessId process = died.process();
-        boolean inOrder = died.cause() == ControlEvent.Cause.LEFT;
+        boolean inOrder =
+                died.cause() == ControlEvent.Cause.LEFT || died.detail().equals(PROGRAM_EXITED);
         String name = nameOf(process);
         if (process.isExecutor()) {
             // A normal end is no news: the end of the job or of the node is reported.
@@ -138,7 +150,28 @@ public final class ClusterNews {
                 ? who + (inOrder ? " left the cluster" : " died: " + died.detail())
                 : "the job of " + who + (inOrder ? " ended: " : " was lost: ") + died.detail();
         Severity severity = inOrder ? Severity.INFO : process.isNode() ? Severity.ERROR : Severity.WARNING;
-        news.add(new Notice("died " + died.index(), severity, name, text));
+        var end = inOrder ? new ProgramEnd(Outcome.ENDED, "") : new ProgramEnd(Outcome.LOST, died.detail());
+        EventFields facts = process.isNode() ? EventFields.of(Kind.NODE_GONE) : EventFields.of(Kind.PROGRAM_GONE, end);
+        news.add(new Notice("died " + died.index(), severity, name, text, facts));
+    }
+
+    /** The end that a driver has told its home. */
+    public static Notice outcome(String driver, ProgramEnd told) {
+        var end = new ProgramEnd(told.outcome(), JobTally.cut(told.cause()));
+        String how = switch (end.outcome()) {
+            case SUCCEEDED -> " has succeeded";
+            case FAILED -> " has failed";
+            case CANCELLED -> " was cancelled";
+            case LOST -> " was lost";
+            case ENDED -> " has ended";
+        };
+        Severity severity = switch (end.outcome()) {
+            case FAILED -> Severity.ERROR;
+            case LOST -> Severity.WARNING;
+            case SUCCEEDED, CANCELLED, ENDED -> Severity.INFO;
+        };
+        String text = "the program of " + driver + how + (end.cause().isEmpty() ? "" : ": " + end.cause());
+        return new Notice("outcome " + driver, severity, driver, text, EventFields.of(Kind.PROGRAM_OUTCOME, end));
     }
 
     /** The name of the process's node; otherwise its id. */

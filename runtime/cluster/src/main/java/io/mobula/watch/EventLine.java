@@ -1,7 +1,9 @@
 package io.mobula.watch;
 
+import io.mobula.report.EventFields;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Writes and reads an event as one line of a file, with tabs between its fields. Uses no library, because the first
@@ -16,7 +18,7 @@ final class EventLine {
     private EventLine() {}
 
     static String write(NodeEvent event) {
-        return String.join(
+        var line = new StringBuilder(String.join(
                 "\t",
                 Long.toString(event.sequence()),
                 Long.toString(event.epochMillis()),
@@ -24,14 +26,22 @@ final class EventLine {
                 escaped(event.source()),
                 escaped(event.subject()),
                 escaped(event.key()),
-                escaped(event.text()));
+                escaped(event.text())));
+        for (var field : new TreeMap<>(event.facts().fields()).entrySet())
+            line.append('\t').append(field.getKey()).append('=').append(escaped(field.getValue()));
+        return line.toString();
     }
 
     /** Empty if the line is no complete event. */
     static Optional<NodeEvent> read(String line) {
         String[] parts = line.split("\t", -1);
         if (parts.length < PARTS || !isNumber(parts[0]) || !isNumber(parts[1])) return Optional.empty();
-        for (int i = PARTS; i < parts.length; i++) if (!parts[i].matches("(?s)[a-z-]+=.*")) return Optional.empty();
+        var fields = new TreeMap<String, String>();
+        for (int i = PARTS; i < parts.length; i++) {
+            if (!parts[i].matches("(?s)[a-z-]+=.*")) return Optional.empty();
+            String[] field = parts[i].split("=", 2);
+            if (EventFields.NAMES.contains(field[0])) fields.put(field[0], plain(field[1]));
+        }
         return Arrays.stream(Severity.values())
                 .filter(severity -> severity.name().equals(parts[2]))
                 .findFirst()
@@ -42,7 +52,8 @@ final class EventLine {
                         plain(parts[3]),
                         plain(parts[4]),
                         plain(parts[6]),
-                        plain(parts[5])));
+                        plain(parts[5]),
+                        new EventFields(fields)));
     }
 
     private static boolean isNumber(String text) {

@@ -3,6 +3,7 @@ package io.mobula.watch;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.output.Chunk;
 import io.mobula.output.OutputLog;
+import io.mobula.report.EventFields;
 import io.mobula.system.LazyLogger;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -117,7 +118,11 @@ public final class EventLog implements AutoCloseable {
     }
 
     /** Adds an event that other nodes notice, too, under the same key. Later events with this key are ignored. */
-    public synchronized void add(Severity severity, String subject, String text, String key) {
+    public void add(Severity severity, String subject, String text, String key) {
+        add(severity, subject, text, key, EventFields.NONE);
+    }
+
+    public synchronized void add(Severity severity, String subject, String text, String key, EventFields facts) {
         if (!key.isEmpty() && keys.contains(key)) return;
         var event = new NodeEvent(
                 sequence + 1,
@@ -126,7 +131,8 @@ public final class EventLog implements AutoCloseable {
                 source,
                 subject,
                 SecretMask.ofProcess().apply(text),
-                key);
+                key,
+                facts);
         remember(event);
         if (closed) return;
         try {

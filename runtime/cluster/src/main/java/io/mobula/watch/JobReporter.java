@@ -13,11 +13,13 @@ import io.mobula.executor.BodyWatch;
 import io.mobula.process.LocalProcess;
 import io.mobula.process.SubmitWatch;
 import io.mobula.report.JobReport;
+import io.mobula.report.ProgramEnd;
 import io.mobula.report.Span.Ending;
 import io.mobula.system.Threads;
 import java.lang.foreign.MemorySegment;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -40,6 +42,8 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
     private final Consumer<JobReport> node;
     private final Map<ProcessId, JobTally> jobs = new ConcurrentHashMap<>();
     private final ReentrantLock reporting = new ReentrantLock();
+
+    private volatile Optional<ProgramEnd> end = Optional.empty();
 
     // Guarded by reporting.
     private long number;
@@ -146,6 +150,12 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
         if (tally != null) tally.isOver = true;
     }
 
+    /** Adds the end of this driver's program to its next reports, also if it has had no task. */
+    public void setEnd(ProgramEnd told) {
+        jobs.putIfAbsent(process.self(), new JobTally());
+        end = Optional.of(told);
+    }
+
     public void report() {
         report(false);
     }
@@ -175,6 +185,7 @@ public final class JobReporter implements SubmitWatch, BodyWatch {
                         header,
                         ended.getOrDefault(id, JobTally.Ended.NONE),
                         present.getOrDefault(id, new JobTally.Present()));
+                if (end.isPresent()) report = report.with(end.get());
                 node.accept(isLast ? report.last() : report);
                 if (tally.isOver && !present.containsKey(id) && !hasOpenTasks(report)) jobs.remove(id);
             }

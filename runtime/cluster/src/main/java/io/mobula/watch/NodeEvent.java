@@ -2,6 +2,7 @@ package io.mobula.watch;
 
 import io.mobula.api.spi.ProjectJournal;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.report.EventFields;
 
 /**
  * An event that a node has noticed.
@@ -12,7 +13,25 @@ import io.mobula.api.spi.ProjectName;
  * @param key the same on all nodes that noticed the event; empty if only this node did
  */
 public record NodeEvent(
-        long sequence, long epochMillis, Severity severity, String source, String subject, String text, String key) {
+        long sequence,
+        long epochMillis,
+        Severity severity,
+        String source,
+        String subject,
+        String text,
+        String key,
+        EventFields facts) {
+    public NodeEvent(
+            long sequence,
+            long epochMillis,
+            Severity severity,
+            String source,
+            String subject,
+            String text,
+            String key) {
+        this(sequence, epochMillis, severity, source, subject, text, key, EventFields.NONE);
+    }
+
     /** Marks a key as that of a project's event. */
     public static String key(ProjectName project, String key) {
         return ProjectJournal.prefix(project).concat(key);

@@ -147,6 +147,9 @@ class ClusterNewsTest {
                 List.of("INFO the job of driver-7 ended: its program closed the session"),
                 heard(new ControlEvent.Died(2, DRIVER, Cause.LEFT, "its program closed the session")));
         assertEquals(
+                List.of("INFO the job of driver-7 ended: its program has exited"),
+                heard(new ControlEvent.Died(2, DRIVER, Cause.SESSION_LOST, ClusterNews.PROGRAM_EXITED)));
+        assertEquals(
                 List.of("WARNING the job of driver-7 was lost: silent"),
                 heard(new ControlEvent.Died(3, DRIVER, Cause.SESSION_LOST, "silent")));
     }

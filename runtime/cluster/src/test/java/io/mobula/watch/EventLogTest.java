@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.output.OutputLog;
+import io.mobula.report.EventFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -143,6 +144,13 @@ class EventLogTest {
         assertEquals(Optional.of(event), EventLine.read(EventLine.write(event)));
         assertEquals(Optional.empty(), EventLine.read("1\t2\tLOUD\ta\tb\tc\td"));
         assertEquals(Optional.empty(), EventLine.read(""));
+    }
+
+    @Test
+    void theFieldsOfAnEventAreReadAsTheyWereWritten() {
+        var facts = EventFields.programBegan("a=b\tc\n");
+        var event = new NodeEvent(7, 1_000, Severity.INFO, "left", "driver-1", "began", "key", facts);
+        assertEquals(Optional.of(event), EventLine.read(EventLine.write(event)));
     }
 
     @Test

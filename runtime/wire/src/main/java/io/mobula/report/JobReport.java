@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param maps those that have not ended
  * @param latest the load since the report before
  * @param isLast whether the process has ended
+ * @param end only in a report that a driver sends at its end, if it knows the outcome of its program
  */
 public record JobReport(
         String job,
@@ -27,7 +28,8 @@ public record JobReport(
         List<TaskBar> slowest,
         List<OpenMap> maps,
         LoadSlice latest,
-        boolean isLast) {
+        boolean isLast,
+        Optional<ProgramEnd> end) {
     /** The number of names, and of errors, that are counted apart. */
     public static final int MAX_GROUPS = 100;
 
@@ -36,6 +38,19 @@ public record JobReport(
 
     /** Stands for the names and the errors beyond the limits. */
     public static final String OTHERS = "(others)";
+
+    public JobReport(
+            String job,
+            String process,
+            long number,
+            List<Group> groups,
+            List<Cause> errors,
+            List<TaskBar> slowest,
+            List<OpenMap> maps,
+            LoadSlice latest,
+            boolean isLast) {
+        this(job, process, number, groups, errors, slowest, maps, latest, isLast, Optional.empty());
+    }
 
     /** The tasks with one name. */
     public record Group(String name, Submitted submitted, Ran ran) {
@@ -156,7 +171,12 @@ public record JobReport(
                 slowest.stream().map(TaskBar::ended).toList(),
                 List.of(),
                 latest,
-                true);
+                true,
+                end);
+    }
+
+    public JobReport with(ProgramEnd told) {
+        return new JobReport(job, process, number, groups, errors, slowest, maps, latest, isLast, Optional.of(told));
     }
 
     private static Group ended(Group group) {

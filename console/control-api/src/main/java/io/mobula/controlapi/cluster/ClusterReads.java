@@ -87,7 +87,18 @@ public final class ClusterReads {
     }
 
     EventCache.Events events() {
-        return shared(target -> events.refresh(() -> watch().events(target, Instant.EPOCH)), "events");
+        return shared(this::newestEvents, "events");
+    }
+
+    private EventCache.Events newestEvents(Target target) {
+        return events.refresh(() -> watch().events(target, Instant.EPOCH));
+    }
+
+    /** Asks the nodes again, because the program may just have left the list of jobs. */
+    Optional<PastProgram> findPastProgram(String driver) {
+        return PastProgram.among(shared(this::newestEvents, "events", driver).ofCluster()).stream()
+                .filter(program -> program.driver().equals(driver))
+                .findFirst();
     }
 
     /** The events about changes that were made with the command line. There are none without a cluster. */

@@ -8,29 +8,30 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.controlapi.operation.TextSearch;
+import io.mobula.report.EventFields;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Lists the cluster's events. */
 public record EventOperations(ClusterReads reads) implements Operations {
     private static final List<String> SEVERITIES = List.of("INFO", "WARNING", "ERROR");
-    /** Each command, such as {@code mobula runs}, is a job whose start and end are events. */
-    private static final Pattern COMMAND_BEGAN = Pattern.compile("job mobula \\S+ began: ");
 
-    private record ClusterEvent(Instant time, String severity, String source, String subject, String text) {
+    private record ClusterEvent(
+            Instant time, String severity, String source, String subject, String text, Optional<String> kind) {
         static ClusterEvent of(Event event) {
             return new ClusterEvent(
                     Instant.ofEpochMilli(event.epochMillis()),
                     event.severity(),
                     event.source(),
                     event.subject(),
-                    event.text());
+                    event.text(),
+                    event.fields().kind());
         }
     }
 
@@ -43,15 +44,16 @@ public record EventOperations(ClusterReads reads) implements Operations {
         int severity = request.query("severity").map(SEVERITIES::indexOf).orElse(0);
         long since = request.query("since").map(EventOperations::epochMillis).orElse(Long.MIN_VALUE);
         boolean withInternal = Boolean.parseBoolean(request.query("internal").orElseThrow());
+        Optional<String> kind = request.query("kind");
         var search = new TextSearch(request);
         EventCache.Events known = reads.events();
         Set<String> commands = known.ofCluster().stream()
-                .filter(event ->
-                        !withInternal && COMMAND_BEGAN.matcher(event.text()).lookingAt())
+                .filter(event -> !withInternal && event.fields().is(EventFields.Kind.COMMAND_BEGAN))
                 .map(Event::subject)
                 .collect(Collectors.toSet());
         List<Event> matching = known.ofCluster().stream()
                 .filter(event -> event.epochMillis() >= since && SEVERITIES.indexOf(event.severity()) >= severity)
+                .filter(event -> kind.isEmpty() || kind.equals(event.fields().kind()))
                 .filter(event -> withInternal || !InternalActors.isRoutine(event))
                 .filter(event -> !(event.severity().equals("INFO") && commands.contains(event.subject())))
                 .filter(event ->

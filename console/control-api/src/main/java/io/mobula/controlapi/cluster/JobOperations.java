@@ -16,12 +16,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists, submits and stops jobs. */
 public final class JobOperations implements Operations {
@@ -32,7 +36,7 @@ public final class JobOperations implements Operations {
             String id,
             String name,
             Job.Kind kind,
-            Job.State state,
+            String state,
             String node,
             Instant started,
             Optional<Instant> ended,
@@ -45,7 +49,7 @@ public final class JobOperations implements Operations {
                     job.id(),
                     job.name(),
                     job.kind(),
-                    job.state(),
+                    job.state().name(),
                     job.node(),
                     Instant.ofEpochMilli(job.sinceEpochMillis()),
                     job.endedEpochMillis().map(Instant::ofEpochMilli),
@@ -53,6 +57,21 @@ public final class JobOperations implements Operations {
                     job.launch().map(Job.Launch::command),
                     job.exitCode(),
                     job.cause());
+        }
+
+        static JobView of(PastProgram program) {
+            return new JobView(
+                    program.driver(),
+                    program.name(),
+                    Job.Kind.ATTACHED,
+                    program.end().outcome().name(),
+                    program.node(),
+                    program.started(),
+                    Optional.of(program.ended()),
+                    Optional.of(program.driver()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(program.end().cause()).filter(cause -> !cause.isEmpty()));
         }
     }
 
@@ -67,7 +86,7 @@ public final class JobOperations implements Operations {
     public Map<String, Handler> handlers() {
         return Map.of(
                 "listJobs", this::list,
-                "getJob", request -> Reply.json(JobView.of(reads.job(request.path("id")))),
+                "getJob", request -> Reply.json(find(request.path("id"))),
                 "submitJob", this::submit,
                 "stopJob", this::stop);
     }
@@ -75,8 +94,23 @@ public final class JobOperations implements Operations {
     private Reply list(ApiRequest request) {
         Query query = reads.query(request, Integer.MAX_VALUE);
         JobList list = reads.jobs();
-        List<Job> matching = list.jobs().stream().filter(query::matches).toList();
-        return Reply.json(GatheredPage.of(Page.of(matching, request.paging()).map(JobView::of), list.silent()));
+        Set<String> listed =
+                list.jobs().stream().flatMap(job -> job.driver().stream()).collect(Collectors.toSet());
+        Stream<JobView> ended = PastProgram.among(reads.events().ofCluster()).stream()
+                .filter(program -> !listed.contains(program.driver()) && program.matches(query))
+                .map(JobView::of);
+        List<JobView> matching = Stream.concat(
+                        list.jobs().stream().filter(query::matches).map(JobView::of), ended)
+                .sorted(Comparator.comparing(JobView::started).reversed())
+                .toList();
+        return Reply.json(GatheredPage.of(Page.of(matching, request.paging()), list.silent()));
+    }
+
+    private JobView find(String word) {
+        return reads.findJob(word)
+                .map(JobView::of)
+                .or(() -> reads.findPastProgram(word).map(JobView::of))
+                .orElseThrow(() -> reads.noJob(word));
     }
 
     private Reply submit(ApiRequest request) throws IOException, InterruptedException {

@@ -390,6 +390,7 @@ paths:
           description: Only events of this severity or a higher one.
           schema: { $ref: "#/components/schemas/EventSeverity" }
         - { name: since, in: query, schema: { type: string, format: date-time } }
+        - { name: kind, in: query, schema: { $ref: "#/components/schemas/EventKind" } }
         - $ref: "#/components/parameters/SearchText"
         - $ref: "common.yaml#/components/parameters/Limit"
         - $ref: "common.yaml#/components/parameters/Cursor"
@@ -706,7 +707,12 @@ components:
       properties:
         add: { type: array, minItems: 1, maxItems: 9, items: { type: string, minLength: 1, maxLength: 200 } }
         remove: { type: array, minItems: 1, maxItems: 9, items: { type: string, minLength: 1, maxLength: 200 } }
-    JobState: { type: string, enum: [RUNNING, STOPPING, SUCCEEDED, FAILED, STOPPED] }
+    JobState:
+      description: >-
+        Only an `ATTACHED` job has the last three. It is `CANCELLED` by Ctrl-C, and `LOST` if it vanishes without a word.
+        It has `ENDED` if it has left in order, and Mobula cannot know whether it has succeeded.
+      type: string
+      enum: [RUNNING, STOPPING, SUCCEEDED, FAILED, STOPPED, CANCELLED, LOST, ENDED]
     Job:
       type: object
       required: [id, name, kind, state, node, started]
@@ -964,7 +970,12 @@ components:
         severity: { $ref: "#/components/schemas/EventSeverity" }
         source: { type: string, description: The node that recorded the event. }
         subject: { type: string }
-        text: { type: string }
+        text: { type: string, description: For people. Its words may change. }
+        kind: { $ref: "#/components/schemas/EventKind" }
+    EventKind:
+      description: Most events have none. The subject is the node's name, or the id of the program's driver.
+      type: string
+      enum: [NODE_GONE, PROGRAM_BEGAN, COMMAND_BEGAN, PROGRAM_OUTCOME, PROGRAM_GONE]
     ClusterEventPage:
       type: object
       required: [items, total, silent]

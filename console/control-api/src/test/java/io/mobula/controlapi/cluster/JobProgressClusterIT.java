@@ -9,6 +9,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Retry;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.ThisProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +95,42 @@ class JobProgressClusterIT {
         assertEquals(2, counts.at("/items/0/counts/FAILED").asInt());
     }
 
+    private static JsonNode ended(String driver, String state) {
+        node.await(
+                "/api/v1/jobs?state=" + state,
+                page -> page.get("items")
+                        .valueStream()
+                        .anyMatch(job -> job.get("id").asString().equals(driver)));
+        return node.await(
+                "/api/v1/jobs/" + driver, job -> job.get("state").asString().equals(state));
+    }
+
+    @Test
+    void aProgramStaysListedWithTheOutcomeThatItHasTold() {
+        for (String state : List.of("SUCCEEDED", "FAILED", "CANCELLED", "LOST")) {
+            try (Mobula mobula = node.connect()) {
+                mobula.task().name("before-" + state).submit(() -> 1).get();
+                var _ = mobula.task().name("open").submit(() -> Thread.sleep(Duration.ofHours(1)));
+                System.setProperty(ThisProgram.END, state + " for a reason");
+            } finally {
+                System.clearProperty(ThisProgram.END);
+            }
+            String driver = driverOf("before-" + state);
+            assertEquals("for a reason", ended(driver, state).get("cause").asString());
+            JsonNode job = await(driver, found -> found.at("/tasks/cancelled").asInt() == 1);
+            assertEquals(1, job.at("/tasks/finished").asInt());
+        }
+    }
+
+    @Test
+    void aProgramThatOnlyClosesItsSessionHasNotSucceeded() {
+        try (Mobula mobula = node.connect()) {
+            mobula.task().name("unknown-end").submit(() -> 1).get();
+        }
+        JsonNode job = ended(driverOf("unknown-end"), "ENDED");
+        assertTrue(job.has("ended") && !job.has("cause"), job::toString);
+    }
+
     private static int wrap(String reason) {
         throw new IllegalStateException(
                 "cannot load",
@@ -160,6 +197,8 @@ class JobProgressClusterIT {
                 node.api().get("/p/sales/api/v1/jobs/" + driver + "/progress").ok();
         assertEquals(0, foreign.at("/tasks/total").asInt());
         assertFalse(foreign.toString().contains("private"), foreign::toString);
+        ended(driver, "ENDED");
+        assertEquals(0, node.api().get("/p/sales/api/v1/jobs").ok().get("total").asInt());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.mobula.python.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.CondaEnvironment;
 import io.mobula.python.protocol.Connection;
 import io.mobula.python.protocol.HeldObjects;
@@ -21,10 +22,17 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The JVM that {@code mobula.init()} starts beside a Python program. It ends with that program, however that ends. */
 public final class ProgramMain implements Connection.Requests {
+
+    /** The end of a program that has closed its connections without a word. */
+    private static final String LOST = "LOST its Python process was killed, or has crashed";
+
+    /** A program closes its input right after its socket. */
+    private static final long MAX_LAST_WORDS_SECONDS = 2;
 
     private final Peer peer = new Peer(new HeldObjects(), _ -> {});
     private final Connection connection;
@@ -45,11 +53,17 @@ public final class ProgramMain implements Connection.Requests {
         System.setOut(printingInPython(false));
         System.setErr(printingInPython(true));
         // The reader may be held up by too many open tasks, so the end of the input tells of the program's end too.
-        endAfter(System.in::read);
+        var lastWords = new CompletableFuture<String>();
+        endAfter(() -> lastWords.complete(new String(System.in.readAllBytes(), UTF_8)));
         endAfter(Executors.callable(connection::read));
         ended.join();
         ProgramStart opened = start;
-        if (opened != null) opened.close();
+        if (opened == null) return;
+        String end = lastWords
+                .completeOnTimeout("ENDED", MAX_LAST_WORDS_SECONDS, TimeUnit.SECONDS)
+                .join();
+        if (!end.equals("ENDED")) ThisProgram.setProperty(ThisProgram.END, end.isEmpty() ? LOST : end);
+        opened.close();
     }
 
     private void endAfter(Callable<?> work) {

@@ -4,6 +4,7 @@ import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterUse;
 import io.mobula.report.CommandChange;
+import io.mobula.report.EventFields;
 import io.mobula.report.Job;
 import io.mobula.report.JobHistory;
 import io.mobula.report.LoadSlice;
@@ -171,7 +172,11 @@ public interface WatchSource {
             String job,
             Optional<String> remark) {}
 
-    record Event(long epochMillis, String severity, String source, String subject, String text) {}
+    record Event(long epochMillis, String severity, String source, String subject, String text, EventFields fields) {
+        public Event(long epochMillis, String severity, String source, String subject, String text) {
+            this(epochMillis, severity, source, subject, text, EventFields.NONE);
+        }
+    }
 
     /**
      * A timeline of all nodes that answered.

@@ -38,6 +38,11 @@ final class JobReportCodec {
             map.total().ifPresent(open::setTotal);
             proto.addMaps(open);
         }
+        if (report.end().isPresent())
+            proto.setEnd(JobReportProto.End.newBuilder()
+                    .setOutcome(JobReportProto.Outcome.valueOf(
+                            report.end().get().outcome().name()))
+                    .setCause(report.end().get().cause()));
         return proto.build();
     }
 

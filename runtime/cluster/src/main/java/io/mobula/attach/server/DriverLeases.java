@@ -12,6 +12,7 @@ import io.mobula.core.place.BrokenPair;
 import io.mobula.probe.LocalProcesses;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
+import io.mobula.watch.ClusterNews;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -143,7 +144,7 @@ public final class DriverLeases implements AutoCloseable {
         public void connectionLost() {
             synchronized (DriverLeases.this) {
                 if (!table.connectionLost(driver, holder, System.nanoTime())) return;
-                if (isExiting) report(new Verdict.Ended(driver, "its program has exited"));
+                if (isExiting) report(new Verdict.Ended(driver, ClusterNews.PROGRAM_EXITED));
                 forget(driver);
                 if (!table.outlastsConnection(driver)) control.release(driver);
                 look(); // check at once, because the process may have ended with its connection
