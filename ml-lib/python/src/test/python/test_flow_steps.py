@@ -292,7 +292,9 @@ def test_workers_agree_on_a_cached_split_from_a_generator_that_the_import_seeds(
 
 SHOP = """
     import functools
-    RATE, LOG, MODEL = 1, [], None
+    RATE = 1
+    LOG = []
+    MODEL = None
     @functools.cache
     def rate(): return RATE
     def found(): return globals()["rate".upper()] + 0
@@ -349,14 +351,22 @@ def test_a_task_fails_at_a_changed_global_that_it_does_not_name(java, steps_of):
     before, after = steps_of("w.task('a', shop.found); shop.RATE = 2; w.task('a', shop.found)")
     with pytest.raises(Failure, match=r"uses shop\.RATE, .* does not name it"):
         result_of(java, after)
-    assert result_of(java, before) == 1 and before[1] == after[1]
+    assert result_of(java, before) == 1
+    assert "?" + before[1]["call"]["codeHash"] == after[1]["call"]["codeHash"], "an older run accepts any version"
 
 
 @pytest.mark.parametrize("body", ["shop.model()", "shop.LOG.append(0)"])
-@pytest.mark.parametrize("task", ["model", "rate"])
-def test_a_task_gets_no_global_that_it_does_not_read_or_that_it_fills_itself(steps_of, body, task):
-    [(_, _, arguments)] = steps_of(f"{body}; w.task('a', shop.{task})")
-    assert arguments.value == ((), {})
+def test_a_task_gets_no_value_of_a_global_that_it_does_not_name(java, steps_of, body):
+    [ask] = steps_of(f"{body}; w.task('a', shop.rate)")
+    assert [change.pickle for change in ask[2].value[2].changes] == [None]
+    assert result_of(java, ask) == 1
+
+
+def test_a_task_gets_no_change_that_its_own_imports_make(project, steps_of):
+    project({"plugin.py": "import shop\nshop.LOG.append(0)\ndef count(): return len(shop.LOG)"})
+    own, other = steps_of("w.task('a', plugin.count); w.task('b', shop.logged)", "import plugin")
+    assert own[2].value == ((), {})
+    assert [str(change.place) for change in other[2].value[2].changes] == ["shop.LOG"]
 
 
 def test_a_sweep_gets_a_global_that_its_workflow_has_changed(steps_of):

@@ -91,7 +91,7 @@ def seen():
     return probes.seen()
 
 def with_large():
-    assert settings.LARGE.rstrip() == KEY + "large"
+    assert probes.length(lambda: settings.LARGE) == ("refused" if "refused" in seen() else 17 << 20)
     return seen()
 
 @mobula.workflow

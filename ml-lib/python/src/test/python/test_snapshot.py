@@ -225,8 +225,10 @@ def test_a_global_that_cannot_travel_is_named(notebook, server, monkeypatch, val
 
 
 def changes_after_fit(task):
-    watch = "changed_globals.ChangedGlobals('__main__:fit', pathlib.Path.cwd())"
-    return f"[fit := resolve('__main__:fit'), g := {watch}, fit()][1].for_step(['__main__:{task}'], is_cached=True)[0]"
+    modules = "changed_globals.ModuleChanges()"
+    watch = f"changed_globals.ChangedGlobals('__main__:fit', pathlib.Path.cwd(), {modules}, is_comparable=True)"
+    step = f"for_step(['__main__:{task}'], is_cached=True, is_task=True)"
+    return f"[fit := resolve('__main__:fit'), g := {watch}, fit()][1].{step}[0]"
 
 
 def test_a_task_gets_a_global_that_its_workflow_has_changed(notebook):

@@ -1,19 +1,26 @@
 """Gives a step the globals that its workflow has changed, in its function or in an import that the step lacks."""
 
 import base64
+import functools
 import pickle
 import sys
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Set
 from pathlib import Path
+from types import ModuleType
 from typing import Any, NamedTuple
 
 from mobula._names import MAIN
 from mobula._remote import received_settings, stored_changes
 from mobula._remote.stored_changes import OF_WORKFLOW, StoredChange
-from mobula._settings import parts
-from mobula._settings.changes import Place, WatchedModule
-from mobula._settings.reads import Project, Walk
-from mobula._settings.selection import Selected, Selector
+from mobula._settings import imports, parts
+from mobula._settings.changes import AS_IMPORTED, Change, Place, WatchedModule
+from mobula._settings.outline import SCALARS, is_refillable
 from mobula._snapshot import reader
+from mobula._snapshot.code_hash import names_in, project_roots, whole_modules
+
+_NOT_COMPARED = "?"
+"""`ForeignCode` knows it in Java."""
 
 ARGUMENT = "mobula_changed_globals"
 """The entry of `with_` that has the changes for a sweep, a training run or a deployment."""
@@ -47,65 +54,97 @@ def use_from(arguments: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in arguments.items() if name != ARGUMENT}
 
 
+class ModuleChanges:
+    """Observes the changes of the user's modules in a workflow's worker. Create it before the workflow's import."""
+
+    def __init__(self) -> None:
+        self.watched = {name: WatchedModule(name, sys.modules[name]) for name in imports.own_modules()}
+        self._open = [MAIN]
+        """The running imports. The loading of the script counts as one."""
+        self._changes: dict[Place, Change] = {}
+        self._makers: defaultdict[Place, set[str]] = defaultdict(set)
+        """The modules whose imports have changed a place. An empty text stands for the workflow's function."""
+
+    def begins(self, name: str) -> None:
+        self._collect()
+        self._open.append(name)
+
+    def ended(self, name: str) -> None:
+        self._collect()
+        del self._open[-1:]
+        if name != MAIN and isinstance(module := sys.modules.get(name), ModuleType):
+            self.watched[name] = WatchedModule(name, module)
+
+    def beyond(self, repeated: Callable[[], Set[str]]) -> list[Change]:
+        """Leaves out the changes that a step makes itself when it imports the `repeated` modules."""
+        self._collect()
+        return [one for place, one in sorted(self._changes.items()) if not self._makers[place] <= repeated()]
+
+    def _collect(self) -> None:
+        """During an import, this worker applies the changes of its program. Each step gets those too."""
+        of_program = {one.place for one in received_settings.present.changes} if self._open else ()
+        for module in list(self.watched.values()):
+            for change in module.changes(OF_WORKFLOW):
+                if change.value is AS_IMPORTED:
+                    self._changes.pop(change.place, None)
+                elif change.place not in of_program and self._open != [MAIN]:
+                    self._changes[change.place] = change
+                    self._makers[change.place].add(self._open[-1] if self._open else "")
+
+
+class Counted(NamedTuple):
+    """The changes that count as the code of a step."""
+
+    digests: list[object]
+    mark: str = ""
+    """The beginning of the step's version."""
+
+
 class ChangedGlobals:
-    def __init__(self, target: str, folder: Path) -> None:
-        """Call it between the import of the workflow and its call."""
-        self._target, self._project = target, Project(folder)
+    def __init__(self, target: str, folder: Path, modules: ModuleChanges, *, is_comparable: bool) -> None:
+        """Call it between the import of the workflow and its call.
+
+        Args:
+            is_comparable: False if release 0.5.0 may have started the run. That release has counted other changes.
+        """
+        self._folder, self._modules, self._is_comparable = folder, modules, is_comparable
+        modules.ended(MAIN)
         self._snapshot = reader.versions_in(folder)
         self._of_snapshot = self._versions(target)
-        code, self._imports = self._project.walks(target, self._snapshot)
-        names = [name for name in self._project.modules if name in sys.modules]
-        self._watched = {name: WatchedModule(name, sys.modules[name]) for name in names}
-        self._suspects = {*code.written, *self._imports.written, *(one for one in code.read if one[0] not in names)}
-        """The globals that have changed, or whose change could go unseen."""
-        self._selectors: dict[str, Selector] = {}
 
-    def for_step(self, targets: list[str], *, is_cached: bool) -> tuple[StepChanges, list[object]]:
-        """The changes that the targets can reach, and the digests of those that count as the code of the step."""
-        for name, module in self._watched.items():
-            self._suspects.update((name, change.place.path[0]) for change in module.changes(0))
-        selected = {one.place: one for target in targets for one in self._select(target)}
-        if not selected:
-            return NONE, []
-        modules = sorted(self._watched)
-        changes = stored_changes.pack(((one, OF_WORKFLOW) for one in selected.values()), self._project.folder, modules)
-        # Earlier releases have stored no settings, and their runs have recorded such steps without these digests.
-        is_new = received_settings.present is not received_settings.NONE
-        counted = [one for one in changes if is_cached or (is_new and selected[one.place].is_certain)]
-        return StepChanges(changes, modules), [(*one.place, one.digest) for one in counted]
+    def for_step(self, targets: list[str], *, is_cached: bool, is_task: bool) -> tuple[StepChanges, Counted]:
+        """A step gets the changed globals that its code names.
 
-    def with_unnamed(self, sent: StepChanges, targets: list[str]) -> StepChanges:
-        """Adds the names of the changed settings that no target names. Call it after `for_step`."""
-        unnamed = [set(self._selector(target).unnamed(self._suspects)) for target in targets if self._suspects]
-        withheld = stored_changes.withhold(sorted(set.intersection(*unnamed or [set()])), OF_WORKFLOW)
-        return StepChanges(sent.changes + withheld, sorted(self._watched))
+        In a task, any other fails at its use. A sweep would take even the name of one for a change of its arguments.
+        """
+        used = tuple(one for target in targets for one in reader.reached_by(target, self._snapshot))
+        found = self._modules.beyond(lambda: _modules_of(used, project_roots()))
+        words = _words_of(used, project_roots()) if found else ()
+        named = [one for one in found if one.place.path[0] in words]
+        named += {one.place: one for target in targets for one in self._changes_of_snapshot(target)}.values()
+        modules = sorted(self._modules.watched)
+        sent = stored_changes.pack(named, self._folder, modules, self._is_setting)
+        unnamed = [one.place for one in found if is_task and one not in named and _is_settable(one)]
 
-    def _select(self, target: str) -> list[Selected]:
-        found = []
-        if self._suspects:  # reading the source is slow
-            selector = self._selector(target)
-            found = selector.select(self._suspects & selector.code.read.keys())
+        # An object may have another pickle in each replay. A wrong key only repeats a step, but this would stop a run.
+        steady = {one.place for one in named if one.place.module == MAIN or type(one.value) in (*SCALARS, bool)}
+        has_program = received_settings.present is not received_settings.NONE
+        counted = [one for one in sent if is_cached or (has_program and one.place in steady)]
+        mark = _NOT_COMPARED if found and (is_cached or has_program) and not self._is_comparable else ""
+        changes = StepChanges(sent + stored_changes.withhold(unnamed), modules)
+        return changes, Counted([(*one.place, one.digest) for one in counted], mark)
+
+    def _is_setting(self, change: Change) -> bool:
+        """False for a global that begins empty, as a cache or a connection does. A step can make its own."""
+        module, path = change.place
+        return module == MAIN or (not change.is_inside and path[0] in self._modules.watched[module].with_defaults)
+
+    def _changes_of_snapshot(self, target: str) -> Iterator[Change]:
         for name, (value, digest) in self._versions(target).items():
             first, first_digest = self._of_snapshot.setdefault(name, (value, digest))
             if digest != first_digest:
-                changed = parts.with_attributes(sys.modules[MAIN], (name,))
-                found += [Selected(Place(MAIN, one.path), one.value, one.value is first, True, True) for one in changed]
-        return found
-
-    def _selector(self, target: str) -> Selector:
-        if target not in self._selectors:
-            code, imports = self._project.walks(target, self._snapshot)
-            sender = self._project.walks(self._target, self._snapshot, without=code)[0]
-            by_import = {one: paths for one, paths in self._imports.written.items() if one not in imports.written}
-            for one, paths in by_import.items():
-                sender.written.setdefault(one, set()).update(paths)
-            late_imports = Walk(self._project)
-            late_imports.scan_imports(name for name in imports.imported if name not in self._watched)
-            source = sender if reader.global_of(self._target) is None or by_import else None
-            self._selectors[target] = Selector(
-                self._project, code, imports, source, self._watched, late_imports.writes, by_import, False
-            )
-        return self._selectors[target]
+                for part in parts.with_attributes(sys.modules[MAIN], (name,)):
+                    yield Change(Place(MAIN, part.path), OF_WORKFLOW, part.value, is_inside=part.value is first)
 
     def _versions(self, target: str) -> dict[str, tuple[object, str]]:
         """The present values of the snapshot's globals that the target reads, with their digests."""
@@ -116,3 +155,18 @@ class ChangedGlobals:
         names = [name for used in reader.reached_by(target, self._snapshot) if (name := reader.global_of(used))]
         values = {name: reader.main_globals().get(name) for name in names}
         return {name: (value, Describer(()).of_global(name, value).digest) for name, value in values.items()}
+
+
+def _is_settable(change: Change) -> bool:
+    """False for a change inside the object of a library, such as a client that counts its requests."""
+    return not change.is_inside or is_refillable(type(change.value))
+
+
+@functools.cache
+def _modules_of(used: tuple[str, ...], roots: tuple[Path, ...]) -> Set[str]:
+    return set(whole_modules((one.partition(":")[0] for one in used), roots))
+
+
+@functools.cache
+def _words_of(used: tuple[str, ...], roots: tuple[Path, ...]) -> Set[str]:
+    return names_in(used, roots, (word for one in used for word in one.partition(":")[2].split("."))).words

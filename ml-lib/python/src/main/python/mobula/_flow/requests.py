@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from mobula._flow import changed_globals, inputs, options, remote_functions
-from mobula._flow.changed_globals import ChangedGlobals, StepChanges
+from mobula._flow.changed_globals import ChangedGlobals, Counted, StepChanges
 from mobula._flow.options import Options
 from mobula._flow.workflow import Workflow
 from mobula._names import has_name, label_of, target_of
@@ -55,12 +55,10 @@ class Requests(NamedTuple):
         chosen = options.merged(remote_functions.step_options(of_remote, label_of(plain)), self.given)
         roots = project_roots()
         code = remote_functions.code_of(plain, roots)
-        changed, digests = self._changes(code.uses, chosen)
-        if self.changed and "cache" not in chosen:  # the names would change the key of a cached result
-            changed = self.changed.with_unnamed(changed, code.uses)
+        changed, (digests, mark) = self._changes(code.uses, chosen, is_task=True)
         call = {
             "target": code.target,
-            "codeHash": digest((code.hash, digests)) if digests else code.hash,
+            "codeHash": mark + (digest((code.hash, digests)) if digests else code.hash),
             "digest": digest((*arguments, *options.variables(chosen)), roots) + code.captured,
             "itemDigests": [digest(item, roots) for item in items],
         }
@@ -70,10 +68,10 @@ class Requests(NamedTuple):
         values = [pickled(value, may_share) for value in (sent, *items)]
         return Request(kind, name, {"call": call, "options": options.for_java(chosen, f"{kind} {name}")}, values)
 
-    def _changes(self, targets: list[str], chosen: Options) -> tuple[StepChanges, list[object]]:
+    def _changes(self, targets: list[str], chosen: Options, *, is_task: bool) -> tuple[StepChanges, Counted]:
         if self.changed is None:
-            return changed_globals.NONE, []
-        return self.changed.for_step(targets, is_cached="cache" in chosen)
+            return changed_globals.NONE, Counted([])
+        return self.changed.for_step(targets, is_cached="cache" in chosen, is_task=is_task)
 
     def sweep(self, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
         inputs.refuse_keywords_of_optuna(keywords)
@@ -120,8 +118,8 @@ class Requests(NamedTuple):
         of_workers = self.given.keys() - set(options.OF_ENTRY)
         options.refuse(self.given, of_workers, step, f"which is for tasks. Give w.{kind} its own keywords")
         file, held = write(keywords)
-        changed, digests = self._changes([target], self.given)
-        version = digest((code_hash(target, roots), inputs.json_file(file).decode(), *digests))
+        changed, (digests, mark) = self._changes([target], self.given, is_task=False)
+        version = mark + digest((code_hash(target, roots), inputs.json_file(file).decode(), *digests))
         call = {"target": target, "codeHash": version, "digest": digest(held, roots), "itemDigests": []}
         if changed.changes:  # their pickle may differ for equal values, so it is in no digest
             key = "with" if "with" in keywords else "with_"

@@ -8,8 +8,7 @@ from mobula._flow import inputs
 from mobula._libraries import named
 from mobula._libraries.results import SweepResults
 from mobula._libraries.runs import Run
-from mobula._libraries.script import Code, Needs, Script, collect_files
-from mobula._libraries.settings import StepStart, note
+from mobula._libraries.script import Code, Needs, Script, collect_files, note
 from mobula._remote.options import text as checked_text
 from mobula._settings import preview
 
@@ -109,7 +108,7 @@ def sweep(
     script = Script(function, outlives_program=detached)
     script.add_arguments(with_)
     own = {"isDetached": bool(detached), "isQuiet": bool(quiet), "keptCheckpoints": min(keep_checkpoints, 1 << 30)}
-    needs = Needs(StepStart(is_sweep=True, retried=None), preload)
+    needs = Needs("sweep", preload)
     try:
         answer = script.start("sweep", needs, _entry("sweep", name, script, options) | own)
     except KeyboardInterrupt:
@@ -189,7 +188,7 @@ def train(
     options.pop("secrets", None)  # the step `train` has no such key
     script = Script(function, outlives_program=False)
     script.add_arguments(with_)
-    needs = Needs(StepStart(is_sweep=False, retried=None), preload)
+    needs = Needs("train", preload)
     with named.using(named.checked(None, secrets)):
         return TrainResult(**script.start("train", needs, _entry("train", name, script, options)))
 

@@ -2,10 +2,10 @@
 
 import contextlib
 import contextvars
+import json
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from mobula._libraries.settings import json_files
 from mobula._settings.variables import check_named
 
 _FILE = ".mobula-program.json"
@@ -20,7 +20,8 @@ class Variables(NamedTuple):
     def files(self, *, has_env: bool) -> dict[str, bytes]:
         """The variables of a program's work travel with its `env_vars` instead."""
         parts = {"env": self.env if has_env else {}, "secrets": self.secrets}
-        return json_files({_FILE: {key: part for key, part in parts.items() if part}})
+        named = {key: part for key, part in parts.items() if part}
+        return {_FILE: json.dumps(named, sort_keys=True).encode()} if named else {}
 
 
 NONE = Variables({}, {})

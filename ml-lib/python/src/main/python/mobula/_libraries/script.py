@@ -5,11 +5,10 @@ import os
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from mobula._flow.inputs import check_argument_name
 from mobula._libraries import command_line, named
-from mobula._libraries.settings import StepStart, note
 from mobula._libraries.surroundings import surroundings
 from mobula._names import MAIN, has_name, require_code, target_of
 from mobula._protocol import packing
@@ -20,12 +19,16 @@ from mobula._remote.functions import RemoteFunction
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef, get, put
 from mobula._settings import logs, preview, start
-from mobula._snapshot import VALUES_FILE, WORK, environment, reader, sent_code
+from mobula._snapshot import VALUES_FILE, WORK, environment, reader
 from mobula._snapshot.code_hash import names_in
 from mobula._snapshot.module_path import editable_roots, own_roots
 from mobula._snapshot.writer import Arrays, Refused, Snapshot
 
 Code = Callable[..., object] | str
+
+
+def note(text: str) -> None:
+    print(f"mobula: {text}", file=sys.stderr, flush=True)
 
 
 def collect_files() -> None:
@@ -42,8 +45,8 @@ def value_of(argument: object) -> object:
 class Needs:
     """The needs of one kind of work."""
 
-    step: StepStart | None = None
-    """Present for a sweep and for a training run."""
+    fits: Literal["sweep", "train"] | None = None
+    """The kind of work that is saved under its name, and compared with each later start."""
     preload: Sequence[str] = ()
     left_out: Sequence[str] = ()
     """The absolute paths of files that travel in another way."""
@@ -118,10 +121,9 @@ class Script:
         arrays: Arrays = []
         with packing.holding(held):
             files = self._snapshot.files(arrays)
-        sent_code.names.update(self._uses)
-        present = settings.to_store(current())  # after the code, which decides which globals travel
+        present = settings.to_store(current())
         is_read, has_consent = not names.words.isdisjoint(command_line.READERS), not isinstance(present.arguments, int)
-        words = command_line.own() if is_read or needs.step else []
+        words = command_line.own() if is_read or needs.fits else []
         if is_read and sys.argv[1:] and not words:
             note("The code reads the command line, but gets only that of a script. Pass the values as arguments")
         arguments = words if has_consent else []
@@ -129,7 +131,7 @@ class Script:
         if has_consent:
             present = present._replace(arguments=arguments)
         changed = {(one.place.module, one.place.path[0]) for one in present.changes}
-        compared = names.globals - changed if needs.step and needs.step.is_sweep else set()
+        compared = names.globals - changed if needs.fits == "sweep" else set()
         outside = surroundings(self._snapshot, self._texts, present, self._stand_in)
         versions = self._versions() | outside.versions  # saved work stores the keys, so those never change
         versions[command_line.VERSION] = command_line.version(arguments, is_read=is_read)
@@ -153,7 +155,7 @@ class Script:
             "leftOut": [*needs.left_out, *map(str, self._folder.glob("*.ipynb"))],
             "preload": list(needs.preload),
             "versions": versions,
-            "paths": outside.paths(Path.cwd()) if needs.step else [],
+            "paths": outside.paths(Path.cwd()) if needs.fits else [],
         }
         return description, put(tuple(encryption.encrypt(values.pack(sent, "The code"), current())))
 

@@ -14,10 +14,9 @@ from mobula._protocol.connection import Connection
 from mobula._protocol.messages import Held
 from mobula._protocol.packing import Packed
 from mobula._remote import encryption, modules, settings
-from mobula._remote.received_settings import NONE, Settings
+from mobula._remote.received_settings import Settings
 from mobula._remote.values import pack
-from mobula._settings import changes, logs
-from mobula._snapshot import sent_code
+from mobula._settings import logs
 from mobula._snapshot.by_value import Pickler
 
 _MAX_BYTES = 100 << 20
@@ -75,10 +74,6 @@ class Code:
             return sent.held
         by_value: list[Any] = []
         read_settings = functools.partial(settings.of, connection, is_stored=self._outlives_program)
-        # The code decides which globals travel, but they precede it in the pickle.
-        if sent_code.is_noting and changes.log.all():
-            self._pack(by_value, NONE)
-            by_value.clear()
         present = read_settings()
         packed = self._pack(by_value, present)
         variables = [*variables_of(by_value), Variable("the log level", logs.level, logs.level())]

@@ -154,6 +154,7 @@ class _Globals(threading.local):
     def _wanted(self) -> list[SentChange | StoredChange]:
         epoch = min((present.epochs.get(name, math.inf) for name in self._open), default=math.inf)
         due = (one for one in present.changes if one.epoch <= epoch and imports.is_finished(one.place.module))
+        due = (one for one in due if not (isinstance(one, StoredChange) and one.made_by in sys.modules))
         if self._open:  # an import also computes values that the work never uses
             due = (one for one in due if not _is_withheld(one))
         if reader.is_loading:

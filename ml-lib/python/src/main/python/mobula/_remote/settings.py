@@ -6,6 +6,7 @@ import os
 import sys
 import threading
 import warnings
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -16,16 +17,15 @@ from mobula._remote import encryption, received_settings, values
 from mobula._remote.received_settings import SentChange, Settings
 from mobula._remote.stored_changes import StoredChange
 from mobula._remote.variable_guard import lacking
-from mobula._settings import changes, defaults, named_globals
-from mobula._settings.outline import MISSING, SCALARS
+from mobula._settings import changes, defaults
+from mobula._settings.outline import MISSING
+from mobula._settings.privacy import hides_nothing
 from mobula._settings.starter import travels
-from mobula._snapshot import sent_code
 from mobula._snapshot.by_value import Pickler
 from mobula._snapshot.module_path import is_installed
 
 _MAX_INLINE_BYTES = 64 << 10
 _MAX_STORED_BYTES = 16 << 20
-_PLAIN = (None, True, False, MISSING, changes.AS_IMPORTED)
 
 
 def of(connection: Connection, *, is_stored: bool = False) -> Settings:
@@ -63,12 +63,10 @@ class ProgramSettings:
         """The remedy says how to give consent. It is None if every node may have all settings."""
         self.folder = folder
         self._connection, self.remedy = connection, remedy
-        sent_code.is_noting = remedy is not None
         self._arguments = sys.argv[1:]
         self._variables, self._path = variables(), list(sys.path)
         self._lock = threading.RLock()
-        self._sent: dict[changes.Change, SentChange | None] = {}
-        self._named: tuple[object, set[changes.Place]] = None, set()
+        self._sent: dict[changes.Change, SentChange | StoredChange | None] = {}
         self._last: tuple[object, Settings] | None = None
 
     def now(self) -> Settings:
@@ -76,35 +74,29 @@ class ProgramSettings:
             found = changes.log.all()
             state = (
                 found,
-                found and (len(changes.log.epochs), len(sent_code.codes), len(sent_code.names)),
+                found and len(changes.log.epochs),
                 vars(os.environ)["_data"].copy(),
                 sys.path.copy(),
                 _aliases(),
             )
             if self._last is None or self._last[0] != state:
-                allowed = self.allowed(found)
-                self._sent = {one: self._sent[one] if one in self._sent else self._pack(one) for one in allowed}
-                settings = self._with(found, self._sent)
+                known = self._sent
+                self._sent = {one: known[one] if one in known else self._pack_if_allowed(one) for one in found}
+                settings = self._with(self._sent.values())
                 self._last = state, self._last[1] if self._last and self._last[1] == settings else settings
             return self._last[1]
 
     def stored(self) -> Settings:
-        found = changes.log.all()
-        return self._with(found, {one: self._pack(one, is_stored=True) for one in self.allowed(found)})
+        return self._with([self._pack_if_allowed(one, is_stored=True) for one in changes.log.all()])
 
-    def allowed(self, found: list[changes.Change]) -> list[changes.Change]:
-        """Without consent, only the globals that the sent code names may travel, and the values that hide nothing."""
-        if self.remedy is None or not found:
-            return found
-        with self._lock:
-            places = [one.place if type(one.value) in SCALARS else one for one in found]
-            state = places, len(changes.log.epochs), len(sent_code.codes), len(sent_code.names)
-            if self._named[0] != state:
-                self._named = state, named_globals.among(found, changes.log.epochs)
-            return [one for one in found if one.place in self._named[1] or any(one.value is plain for plain in _PLAIN)]
+    def _pack_if_allowed(self, change: changes.Change, *, is_stored: bool = False) -> SentChange | StoredChange | None:
+        if self.remedy is None or hides_nothing(change.value):
+            return self._pack(change, is_stored=is_stored)
+        problem = f"its value has stayed behind, because it may hold a password. {self.remedy}"
+        return StoredChange(change.place, change.epoch, False, "", None, [], problem, change.made_by)
 
-    def _with(self, found: list[changes.Change], packed: dict[changes.Change, SentChange | None]) -> Settings:
-        sent = list(filter(None, (packed[one] if one in packed else self._withhold(one) for one in found)))
+    def _with(self, packed: Iterable[SentChange | StoredChange | None]) -> Settings:
+        sent = [one for one in packed if one is not None]
         now = variables()
         later = {name: now.get(name) for name, _ in now.items() ^ self._variables.items()}
         lacked, remedy = lacking()  # in a submitted script
@@ -119,10 +111,6 @@ class ProgramSettings:
             withheld=defaults.origins(now if self.remedy else ()) | lacked,
             arguments=len(self._arguments) if self.remedy else self._arguments,
         )
-
-    def _withhold(self, change: changes.Change) -> StoredChange:
-        problem = f"its value has stayed behind, because the code does not name it directly. {self.remedy}"
-        return StoredChange(change.place, change.epoch, False, "", None, [], problem)
 
     def _added_path(self) -> list[str]:
         added = [entry for entry in sys.path if entry not in self._path]

@@ -1,27 +1,24 @@
-"""The changed globals that an upload or a step stores. Stored work names `StoredChange`."""
+"""The changed globals that a step stores, and those that stay behind. Stored work names `StoredChange`."""
 
 import importlib
 import io
 import os
 import pickle
 import sys
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from pathlib import Path, PurePath
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from mobula._names import MAIN, has_name, target_of
 from mobula._raised import summary
 from mobula._settings import parts
-from mobula._settings.changes import Place
+from mobula._settings.changes import Change, Place
 from mobula._settings.outline import MISSING
 from mobula._settings.stand_ins import stand_in
 from mobula._snapshot.code_hash import own_code_hash
 from mobula._snapshot.digest import digest_with
 from mobula._values import moved_paths, pickles
-
-if TYPE_CHECKING:
-    from mobula._settings.selection import Selected
 
 OF_PROGRAM, OF_WORKFLOW = 1 << 30, 1 << 31
 """The epochs of the changes that come after all imports of a script, and of a workflow."""
@@ -44,6 +41,8 @@ class StoredChange(NamedTuple):
     arrays: list[bytes]
     problem: str
     """The reason why there is no pickle. Empty if the place was deleted."""
+    made_by: str = ""
+    """For a withheld value, the module whose import has made it. A worker that repeats this import lacks nothing."""
 
     @property
     def id(self) -> bytes:
@@ -77,25 +76,23 @@ class StoredChange(NamedTuple):
         )
 
 
-def withhold(places: Iterable[Place], epoch: int) -> list[StoredChange]:
+def withhold(places: Iterable[Place]) -> list[StoredChange]:
     """Stores only the names, so that a worker notices a use."""
-    return [StoredChange(place, epoch, False, "", None, [], UNNAMED) for place in places]
+    return [StoredChange(place, OF_WORKFLOW, False, "", None, [], UNNAMED) for place in places]
 
 
 def pack(
-    selected: Iterable[tuple["Selected", int]], project: Path, modules: list[str], max_bytes: float = float("inf")
+    changes: Iterable[Change], project: Path, modules: list[str], is_setting: Callable[[Change], bool]
 ) -> list[StoredChange]:
-    """Takes each value with its epoch. Leaves out, with a note, one that cannot travel and may be no setting at all."""
+    """A setting that cannot travel fails at its use. Any other such value is left out, with a note."""
     packer, stored = _Packer(project, modules), []
     known: dict[int, tuple[str, bytes | None, list[bytes], str]] = {id(MISSING): ("deleted", None, [], "")}
-    for one, epoch in selected:
+    for one in changes:
         if id(one.value) not in known:
-            known[id(one.value)] = _, stream, arrays, _ = packer.pack(one, max_bytes)
-            max_bytes -= len(stream or b"") + sum(map(len, arrays))
-        change = StoredChange(one.place, epoch, one.is_inside, *known[id(one.value)])
-        if change.problem and not (one.is_certain or (one.is_assigned and change.digest)):
-            name = parts.name_of(*one.place)
-            print(f"mobula: Workers have {name} as its module defines it, because {change.problem}", file=sys.stderr)
+            known[id(one.value)] = packer.pack(one)
+        change = StoredChange(one.place, one.epoch, one.is_inside, *known[id(one.value)])
+        if change.problem and not is_setting(one):
+            print(f"mobula: Steps have {one.place} as its module defines it, because {change.problem}", file=sys.stderr)
         else:
             stored.append(change)
     return stored
@@ -106,14 +103,12 @@ class _Packer(NamedTuple):
     modules: list[str]
     """The modules of the project that the code reaches."""
 
-    def pack(self, one: "Selected", max_bytes: float) -> tuple[str, bytes | None, list[bytes], str]:
+    def pack(self, one: Change) -> tuple[str, bytes | None, list[bytes], str]:
         try:
             pickled = pickles.Pickle(one.value, external=lambda part: self._twin(part, one.place))
         except Exception as error:
             return "", None, [], f"it cannot be pickled ({summary(error)})"
         digest = self.digest(one.value, one.place)
-        if len(pickled.stream) + sum(array.raw().nbytes for array in pickled.arrays) > max_bytes:
-            return digest, None, [], "it is too large to be stored with the code"
         return digest, pickled.stream, [bytes(array.raw()) for array in pickled.arrays], ""
 
     def digest(self, value: object, place: Place | None = None) -> str:

@@ -12,7 +12,7 @@ from types import ModuleType
 from typing import Any, NamedTuple
 
 from mobula._settings import imports, outline
-from mobula._settings.outline import MISSING, Difference, FirstState, Outline, QuickCheck, is_own_class, is_refillable
+from mobula._settings.outline import MISSING, Outline, QuickCheck, is_own_class, is_refillable
 
 AS_IMPORTED = object()
 """The value of a change that takes the earlier ones back."""
@@ -38,8 +38,8 @@ class Change:
         self.place, self.epoch, self.value = place, epoch, value
         self.is_inside = is_inside
         """Whether the place still has the object that the import has made."""
-        self.is_of_import = False
-        """Whether the import of another module has made the change."""
+        self.made_by = ""
+        """The outermost module whose import has made the change, if one has."""
 
 
 class WatchedModule:
@@ -51,23 +51,7 @@ class WatchedModule:
             place: one.value for place, one in self._outlines.items() if callable(one.value)
         }
         """A pickle only names code, so it could not undo a patch."""
-        self._first = {place: FirstState(one) for place, one in self._outlines.items()}
         self.with_defaults = {key for key, value in list(self._globals.items()) if _is_default(value)}
-
-    def difference(
-        self, path: tuple[str, ...], entries: list[tuple[dict[Any, Any], object]], part: object
-    ) -> Difference:
-        """Compares a part of a global with its first state. The entries lead from the global to the part."""
-        value = self._globals[path[0]]
-        if self._is_of_python(path[0], value):
-            return outline.UNCHANGED
-        first, length = self._first.get(Place(self._name, path[:1])), 1
-        if entries and first and first.value is value and self._is_own_class(value):
-            first, length, value = self._first.get(Place(self._name, path[:2])), 2, entries[0][0][path[1]]
-        if first is None or not outline.is_same(first.value, value):
-            return outline.UNCHANGED if self._is_of_python(path[length - 1], value) else Difference(True, length)
-        has_changed, replaced = first.difference(entries[length - 1 :], part)
-        return Difference(has_changed, replaced and length + replaced)
 
     def objects(self) -> dict[int, Place]:
         """The globals that the import has made and whose identity matters, by their ids."""
@@ -84,8 +68,6 @@ class WatchedModule:
             old, new = before.get(place, absent), self._outlines.get(place, absent)
             if old.value is not new.value:
                 self._assigned.add(place)
-                if not (callable(old.value) or type(old.value) in outline.SCALARS):
-                    self._first.pop(place, None)  # it may be large
             is_of_new_class = len(place.path) > 1 and Place(self._name, place.path[:1]) in self._assigned
             is_restored = old.value is not new.value and self._code.get(place, self) is new.value
             if not (old.is_like(new) or is_of_new_class):
@@ -145,7 +127,7 @@ class ChangeLog:
             self._objects = None
             if not self._open:
                 self._epoch += 1
-                self._collect(is_of_import=True)
+                self._collect(name)
 
     def all(self) -> list[Change]:
         """The oldest first."""
@@ -155,10 +137,6 @@ class ChangeLog:
             self._collect()
             return list(self._changes.values())
 
-    def watched(self) -> dict[str, WatchedModule]:
-        with self._lock:
-            return dict(self._modules)
-
     def objects(self) -> dict[int, Place]:
         """Each worker has its own twin of these objects, at the first place that has got them."""
         with self._lock:
@@ -167,10 +145,10 @@ class ChangeLog:
                 self._objects = {key: place for one in modules for key, place in one.objects().items()}
             return self._objects
 
-    def _collect(self, *, is_of_import: bool = False) -> None:
+    def _collect(self, made_by: str = "") -> None:
         for module in list(self._modules.values()):
             for change in module.changes(self._epoch):
-                self._objects, change.is_of_import = None, is_of_import
+                self._objects, change.made_by = None, made_by
                 if change.place in self._as_imported:
                     earlier, seen = self._as_imported.pop(change.place)
                     earlier.value = seen

@@ -1,7 +1,6 @@
-"""The short checksums of the globals that a program may have set.
+"""Reads the checksums of globals that work of release bab90e384 has stored in place of their values.
 
-They count as the code of an upload, so their form must stay: saved trials and cached results depend on it. An upload
-or a task of release bab90e384 has them in place of the values, and a worker compares them with those of its import.
+A worker compares them with the values of its import, so their form must stay.
 """
 
 import argparse

@@ -1,4 +1,4 @@
-"""Tells one listener when the import of one of the user's own modules begins and ends."""
+"""Tells when the import of one of the user's own modules begins and ends."""
 
 import functools
 import os
@@ -22,6 +22,8 @@ class Listener(Protocol):
 
 
 listener: Listener | None = None
+observer: Listener | None = None
+"""It sees the changes that the listener makes as a part of the import."""
 shown_in: tuple[str, str] | None = None
 """A folder of fixed code, and the project. Modules from the first get a `__file__` in the second, beside their data."""
 
@@ -29,8 +31,9 @@ shown_in: tuple[str, str] | None = None
 class _WatchedSpec(ModuleSpec):
     def __setattr__(self, name: str, value: object) -> None:
         super().__setattr__(name, value)
-        if name == _RUNNING and listener is not None:
-            (listener.begins if value else listener.ended)(self.name)
+        if name == _RUNNING:
+            for one in filter(None, (observer, listener) if value else (listener, observer)):
+                (one.begins if value else one.ended)(self.name)
 
 
 class _Finder(threading.local):
@@ -77,6 +80,10 @@ def _holds_packages(root: str) -> bool:
 def watch() -> list[str]:
     """Returns the user's modules that are imported already."""
     sys.meta_path.insert(0, _Finder())
+    return own_modules()
+
+
+def own_modules() -> list[str]:
     modules = [(name, one) for name, one in list(sys.modules.items()) if type(one) is ModuleType]
     own = [name for name, one in modules if _watch_if_own(vars(one).get("__spec__")) and one.__name__ != "__main__"]
     return list(filter(is_finished, own))

@@ -8,7 +8,7 @@ import sys
 import types
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, NamedTuple
+from typing import Any
 
 from mobula._snapshot.module_path import is_own
 
@@ -71,54 +71,6 @@ class Outline:
             return gc.get_referents(part) if is_whole else ()
         self.holders.append(fields)
         return [one for name, one in list(fields.items()) if is_whole or not str(name).startswith("_")]
-
-
-class Difference(NamedTuple):
-    has_changed: bool | None
-    """None if that cannot be told."""
-    replaced: int = 0
-    """The length of the path to the outermost object that another has replaced. 0 for a change inside the part."""
-
-
-UNCHANGED, UNKNOWN = Difference(False), Difference(None)
-
-
-class FirstState:
-    """Tells later which part of a value has changed."""
-
-    def __init__(self, outline: Outline) -> None:
-        self.value, self._outline = outline.value, outline
-        self._contents = {id(holder): _contents(holder) for holder in outline.holders}
-
-    def difference(self, entries: list[tuple[dict[Any, Any], object]], part: object) -> Difference:
-        """The entries lead from the value to the part."""
-        now, whole = Outline(part), Outline(self.value)
-        if whole.is_like(self._outline):
-            return UNKNOWN if whole.probes else UNCHANGED
-        for length, (holder, key) in enumerate(entries, 1):
-            if id(holder) not in self._contents:
-                return Difference(True)
-            if not is_same(self._contents[id(holder)].get(key, MISSING), dict.get(holder, key, MISSING)):
-                return Difference(True, length)
-        for one in now.holders:
-            first = self._contents.get(id(one))
-            if first is None or not _are_same(_flat(first), _flat(_contents(one))):
-                return Difference(True)
-        if now.probes:
-            return Difference(whole._probed != self._outline._probed or None)
-        return UNCHANGED
-
-
-def is_same(one: object, other: object) -> bool:
-    return one is other or (type(one) is type(other) and type(one) in SCALARS and one == other)
-
-
-def _contents(holder: Any) -> Any:
-    return dict(dict.items(holder)) if issubclass(type(holder), dict) else gc.get_referents(holder)
-
-
-def _flat(contents: Any) -> list[object]:
-    return [*contents, *(contents.values() if isinstance(contents, dict) else ())]
 
 
 class QuickCheck:

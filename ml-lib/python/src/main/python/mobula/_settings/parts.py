@@ -9,30 +9,21 @@ from mobula._settings.outline import MISSING
 
 Steps = tuple[str, ...]
 
-ANY_KEY = "[]"
-"""The step for a computed key. The name of a method follows it if that changes the contents, as in `[]append`."""
-ANY_NAME = "__dict__"
-"""The step for the computed name that `setattr` or `globals()` writes."""
-
 
 class Part(NamedTuple):
     path: Steps
     value: Any
-    entries: list[tuple[dict[Any, Any], object]]
-    """For each step, the dictionary in which it looks, and its key."""
 
 
 def find(module: ModuleType, path: Steps) -> Part:
     """Ends before a step that is no entry of a dictionary, an object or a class, such as a method."""
     value: Any = module
-    entries: list[tuple[dict[Any, Any], object]] = []
-    for step in path:
+    for length, step in enumerate(path):
         own = _entries_of(value, step)
-        if own is None or (entries and issubclass(type(value), ModuleType)):
-            break
-        entries.append((own, _key_of(step)))
-        value = dict.get(own, entries[-1][1], MISSING)
-    return Part(path[: len(entries)], value, entries)
+        if own is None or (length and issubclass(type(value), ModuleType)):
+            return Part(path[:length], value)
+        value = dict.get(own, _key_of(step), MISSING)
+    return Part(path, value)
 
 
 def with_attributes(module: ModuleType, path: Steps) -> list[Part]:
@@ -57,16 +48,8 @@ def replace(module: ModuleType, path: Steps, value: object) -> None:
         entries[key] = value
 
 
-def overlap(written: Steps, read: Steps) -> bool:
-    return all(one == other or is_any(one) for one, other in zip(written, read, strict=False))
-
-
-def is_any(step: str) -> bool:
-    return step.startswith(ANY_KEY) or step == ANY_NAME
-
-
 def name_of(module: str, path: Steps) -> str:
-    return module + "".join(step if step.startswith("[") else f".{step}" for step in path if step != ANY_KEY)
+    return module + "".join(step if step.startswith("[") else f".{step}" for step in path)
 
 
 def _key_of(step: str) -> Any:
@@ -75,7 +58,7 @@ def _key_of(step: str) -> Any:
 
 def _entries_of(owner: Any, step: str) -> dict[Any, Any] | None:
     if step.startswith("["):
-        return owner if step != ANY_KEY and issubclass(type(owner), dict) else None
+        return owner if step != "[]" and issubclass(type(owner), dict) else None
     try:
         is_class = issubclass(type(owner), type)
         own = gc.get_referents(vars(owner))[0] if is_class else object.__getattribute__(owner, "__dict__")

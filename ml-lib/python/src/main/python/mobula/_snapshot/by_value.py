@@ -15,7 +15,6 @@ from typing import Any
 import cloudpickle
 
 from mobula._names import MAIN, annotations_of, generator_of, has_name, random_module_of
-from mobula._snapshot import sent_code
 from mobula._snapshot.reader import CACHED_FUNCTION, cached
 
 _HAS_LATE_ANNOTATIONS = sys.version_info >= (3, 14)
@@ -73,8 +72,6 @@ def keeping(classes: Container[type]) -> Iterator[None]:
 
 class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
     def reducer_override(self, part: Any) -> Any:
-        if sent_code.is_noting:
-            sent_code.note(part)
         if type(part) is types.CodeType:  # cloudpickle drops the name of the file, which tracebacks need
             return _in_file, (part.co_filename, *self.dispatch_table[types.CodeType](part))
         if serializers and (serializer := serializers.get(type(part))):

@@ -16,7 +16,7 @@ import cloudpickle
 
 from mobula._names import MAIN, has_name, label_of
 from mobula._raised import summary
-from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, by_value, reader, sent_code
+from mobula._snapshot import SOURCES_FILE, VALUES_FILE, VERSIONS_FILE, Version, by_value, reader
 from mobula._snapshot.pickler import FunctionPickler
 from mobula._snapshot.versions import Describer, StandIn
 
@@ -146,8 +146,6 @@ class _Pickler(FunctionPickler):
         """For tracebacks. The other lines of a cell stay behind, because they may have passwords."""
 
     def reducer_override(self, part: Any) -> Any:
-        if sent_code.is_noting:
-            sent_code.note(part)
         if reason := getattr(type(part), "stays_because", None):
             raise ValueError(reason)
         if isinstance(part, CodeType):

@@ -9,16 +9,16 @@ from typing import Any
 
 from mobula._errors import StepFailed
 from mobula._flow import changed_globals, failures, remote_functions
-from mobula._flow.changed_globals import ChangedGlobals, StepChanges
+from mobula._flow.changed_globals import ChangedGlobals, ModuleChanges, StepChanges
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow, inputs_of
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection, ask
 from mobula._remote import exits
-from mobula._settings import checksums
+from mobula._settings import checksums, imports
 from mobula._snapshot.code_hash import project_roots
 from mobula._values.plain import for_any_language, for_python
-from mobula._worker import folders, hook, reads
+from mobula._worker import folders, hook, reads, script
 from mobula._worker.targets import resolve
 
 _LISTS = ("pyproject.toml", "requirements.txt")
@@ -38,14 +38,17 @@ def describe(target: str) -> dict[str, object]:
 
 def run(target: str, run_id: str, inputs: Mapping[str, object] | None) -> object:
     project_roots()  # before the user's code can change the working folder
-    workflow = _load(target)
-    changed = ChangedGlobals(target, _project_folder())
+    modules = imports.observer = ModuleChanges()
     try:
+        workflow = _load(target)
+        changed = ChangedGlobals(target, _project_folder(), modules, is_comparable=script.is_encrypted)
         return for_any_language(workflow(Steps(run_id, None, changed), **(inputs or {})))
     except StepFailed as failure:
         if failures.NUMBER in vars(failure):
             ask("rethrow", vars(failure)[failures.NUMBER])  # Java's own exception tells a retry which steps to repeat
         raise
+    finally:
+        imports.observer = None
 
 
 def _project_folder() -> Path:

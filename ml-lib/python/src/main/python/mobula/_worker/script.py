@@ -16,6 +16,9 @@ from mobula._snapshot import WORK, reader
 from mobula._values import moved_paths
 from mobula._worker import folders, libraries, targets
 
+is_encrypted = False
+"""Whether this worker has a script, and a later release than 0.5.0 has stored it."""
+
 
 def receive(program: str, namespace: str, named_variables: list[str], stored: tuple[Any, ...] | dict[str, Any]) -> None:
     """Loads none of the user's code yet, so that its errors belong to the call that needs it.
@@ -23,7 +26,9 @@ def receive(program: str, namespace: str, named_variables: list[str], stored: tu
     Args:
         stored: the fields of an `Encrypted` dict. Work of release 0.5.0 has the plain dict.
     """
+    global is_encrypted
     assert isinstance(connection.active, WorkerConnection)
+    is_encrypted = not isinstance(stored, dict)
     connection.active.script = program, namespace
     variable_guard.named.update(named_variables)
     sent = stored if isinstance(stored, dict) else encryption.load(stored[0], stored[1], stored[2], ask)

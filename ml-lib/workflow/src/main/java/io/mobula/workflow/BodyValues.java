@@ -40,6 +40,7 @@ final class BodyValues {
     private final List<@Nullable Object> recipe = new ArrayList<>(0);
 
     private final List<ProjectCall> foreignCode = new ArrayList<>(0);
+    private boolean isComparable = true;
 
     BodyValues(UserBody code) {
         this.code = code;
@@ -62,6 +63,7 @@ final class BodyValues {
             if (value instanceof Serializable inner && Body.isBody(inner)) collect(Body.of(inner), isRecipe);
             else if (value instanceof ForeignCode foreign) {
                 recipe.add(foreign.version());
+                isComparable &= foreign.isComparable();
                 if (foreign instanceof ProjectCall call) foreignCode.add(call);
             } else if (isRecipe && !(value instanceof WiredOut)) recipe.add(value);
             else held.add(new Held(body, i, value));
@@ -76,6 +78,7 @@ final class BodyValues {
         for (Digest value : values) contents.add(value.contents());
         if (recipe.isEmpty()) return new StepArguments(overridesHash(values), order, contents);
         Digest whole = scope.digest(recipe);
+        if (!isComparable) return new StepArguments(whole.contents(), order, contents, StepArguments.NOT_COMPARED);
         boolean hasProject =
                 !foreignCode.isEmpty() || whole.classes().stream().anyMatch(CacheIdentity.class::isAssignableFrom);
         return new StepArguments(whole.contents(), order, contents, hasProject ? reached(scope) : 0);

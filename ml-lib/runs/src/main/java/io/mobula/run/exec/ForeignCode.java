@@ -6,4 +6,9 @@ package io.mobula.run.exec;
  */
 public interface ForeignCode {
     String version();
+
+    /** False for a version that begins with {@code ?}: release 0.5.0 may have recorded another one for the same code. */
+    default boolean isComparable() {
+        return !version().startsWith("?");
+    }
 }

@@ -40,11 +40,13 @@ public record StepDifference(RunEvent.Step recorded, RunEvent.Step expected) {
 
     /** The digest of the fact for a step's code. */
     static String code(RunEvent.Step step) {
-        return step.codeHash() + " " + (reached(step) != 0 ? reached(step) : recipe(step));
+        boolean hasReached = reached(step) != 0 && reached(step) != StepArguments.NOT_COMPARED;
+        return step.codeHash() + " " + (hasReached ? reached(step) : recipe(step));
     }
 
     public boolean hasOtherCode() {
         if (recorded.codeHash() != expected.codeHash()) return true;
+        if (reached(expected) == StepArguments.NOT_COMPARED) return false;
         boolean reachesSame = reached(recorded) != 0 && reached(recorded) == reached(expected);
         return areComparable() && recipe(recorded) != recipe(expected) && !reachesSame;
     }

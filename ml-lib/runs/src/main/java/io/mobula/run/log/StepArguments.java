@@ -19,6 +19,9 @@ public record StepArguments(
         @Field(2) long order,
         @Field(3) List<Long> values,
         @Field(4) long reached) {
+    /** A value of {@link #reached} with which a task accepts any recorded recipe. */
+    public static final long NOT_COMPARED = -1;
+
     public StepArguments(long recipe, long order, List<Long> values) {
         this(recipe, order, values, 0);
     }

@@ -64,6 +64,14 @@ class StepDifferenceTest {
     }
 
     @Test
+    void aStepThatIsNotComparedAcceptsAnyRecipeButKeepsItsOwnForTheCache() {
+        Step first = task(1, new StepArguments(5, 0, List.of(), StepArguments.NOT_COMPARED));
+        Step second = task(1, new StepArguments(6, 0, List.of(), StepArguments.NOT_COMPARED));
+        assertFalse(new StepDifference(withRecipe(1, 4), first).hasOtherCode());
+        assertFalse(StepDifference.code(first).equals(StepDifference.code(second)));
+    }
+
+    @Test
     void aWaitForAnotherSignalIsAnotherStepButASleepWithAnotherEndIsNot() {
         assertEquals(
                 Optional.of("signal \"approve\" -> \"reject\""),
