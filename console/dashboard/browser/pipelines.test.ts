@@ -196,7 +196,7 @@ describe('pipelines by keyboard', () => {
     await openFirstSquare();
     await confirm('Replay as a new run');
     await succeeds();
-    assert.doesNotMatch(await page.locator('.page-heading').innerText(), /retry/);
+    assert.doesNotMatch(await page.locator('.page-heading').innerText(), /continued/);
     assert.deepEqual(await page.getByLabel('Execution').locator('option').allInnerTexts(), ['sales-1', 'Replay']);
     await activate(page.getByRole('link', { name: 'sales-1' }));
     await shows('by backfill-1');

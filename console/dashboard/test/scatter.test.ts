@@ -27,3 +27,10 @@ void test('a narrow plot leaves out the labels that would overlap', () => {
     ['16', '512', '999'],
   );
 });
+
+void test('a failed trial lies in a labelled row of its own', () => {
+  const { points, yLabels } = layOut(rate, scaled({ ...loss, values: [1, 2, null, null] }), 400);
+  assert.equal(points[2]?.y, yLabels.find(({ text }) => text === 'failed')?.at ?? assert.fail());
+  assert.ok((points[1]?.y ?? 0) > (points[2]?.y ?? 0) + 20);
+  assert.ok(!layOut(rate, loss, 400).yLabels.some(({ text }) => text === 'failed'));
+});

@@ -35,8 +35,9 @@ export function NamesPage() {
           { header: 'Nodes', cell: ({ nodes, remark }) => remark ?? nodes.join(', '), grow: true, wideOnly: true },
         ]}
         empty={
-          <Empty title="No actors by key" command={'mobula.byKey(Cart.class, "carts").define(user -> new Cart())'}>
-            A program defines them.
+          <Empty title="No actors by key">
+            A program defines them with <code>{'mobula.by_key("carts").define(Cart)'}</code> in Python, or with{' '}
+            <code>{'mobula.byKey(Cart.class, "carts").define(user -> new Cart())'}</code> in Java.
           </Empty>
         }
       />

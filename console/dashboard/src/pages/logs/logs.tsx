@@ -72,11 +72,27 @@ export function TaskLog({ id }: { id: string }) {
   );
 }
 
-/** The output of the tasks of one name, such as the attempts of a trial. */
-export function NamedTaskLog({ job, task }: { job: string; task: string }) {
+interface NamedTask {
+  job: string;
+  task: string;
+}
+
+/** The output of the tasks of one name, such as the attempts of a trial. It begins with their `earlier` output. */
+export function NamedTaskLog({ present, earlier }: { present: NamedTask; earlier: NamedTask[] }) {
   async function read(query: LogRequest & { tail: number }, signal: AbortSignal) {
-    const part = await get('/api/v1/jobs/{id}/task-log', { path: { id: job }, query: { ...query, task } }, signal);
-    return { ...part, lines: part.lines.map((line) => line.replace(`(${task} `, '(')) };
+    async function readTask({ job, task }: NamedTask) {
+      const part = await get('/api/v1/jobs/{id}/task-log', { path: { id: job }, query: { ...query, task } }, signal);
+      return { ...part, lines: part.lines.map((line) => line.replace(`(${task} `, '(')) };
+    }
+    const before = query.offset === undefined ? await Promise.all(earlier.map(readTask)) : [];
+    const part = await readTask(present);
+    return { ...part, lines: [...before, part].flatMap(({ lines }) => lines) };
   }
-  return <ClusterLog source={JSON.stringify([job, task])} read={read} empty={<Empty title="Nothing was printed" />} />;
+  return (
+    <ClusterLog
+      source={JSON.stringify(present)}
+      read={read}
+      empty={<Empty title="No output">Nothing was printed, or the nodes no longer have the lines.</Empty>}
+    />
+  );
 }

@@ -202,10 +202,10 @@ function Running({ runs, jobs, deployments }: RunningProps) {
         { header: 'Duration', numeric: true, cell: (row) => row.since && <Elapsed from={row.since} /> },
       ]}
       empty={
-        <Empty title="No active runs or jobs" command={embedded ? undefined : 'mobula submit app.jar'}>
+        <Empty title="No active runs or jobs" command={embedded ? undefined : 'mobula submit app.py'}>
           {embedded
             ? 'Start a workflow or a saved sweep in a program.'
-            : 'Submit a jar, or start a program with MOBULA_ADDRESS set.'}
+            : 'Submit a Python script or a jar, or start a program with MOBULA_ADDRESS set.'}
         </Empty>
       }
     />

@@ -67,7 +67,7 @@ function Summary({ details: { run, retries, replayOf }, isJournal }: { details: 
         {run.startedBy && !replayOf && <Starter workflow={run.workflow} {...run.startedBy} />}
       </span>
       {ended && <span>ended after {formatDuration(run.durationMillis)}</span>}
-      {retries > 0 && <span>{plural(retries, 'retry', 'retries')}</span>}
+      {retries > 0 && <span>continued {plural(retries, 'time')} after an end</span>}
       {run.date && <span title={run.date}>for {formatRunDate(run.date)}</span>}
       {run.version !== undefined && (
         <span>

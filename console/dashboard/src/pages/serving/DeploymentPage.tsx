@@ -17,7 +17,7 @@ import {
   Table,
 } from '../../components';
 import { ABSENT, formatCount, formatDuration, toMillis } from '../../text/format';
-import { isScaledToZero, versionState } from './rollout';
+import { endNotice, isScaledToZero, versionState } from './rollout';
 import { RolloutActions } from './RolloutActions';
 import { CandidateNotice, DecisionCard, RuleCard } from './RolloutCards';
 import { DeploymentBadge, formatRate, formatVersion, trafficColumns } from './ServingPage';
@@ -72,7 +72,7 @@ export function DeploymentPage({ name }: { name: string }) {
               done={`Removed ${name}.`}
               confirm={{
                 title: `Remove ${name}?`,
-                body: 'Its replicas answer their open requests and end. Only a program can deploy it again.',
+                body: 'Its replicas answer their open requests and end. This cannot be undone.',
               }}
             />
           </>
@@ -82,6 +82,7 @@ export function DeploymentPage({ name }: { name: string }) {
       <Loaded of={details}>
         {(data) => (
           <>
+            <EndNotice details={data} />
             <CandidateNotice details={data} />
             <Traffic details={data} minutes={minutes} />
             <ReplicaCard details={data} />
@@ -100,7 +101,18 @@ export function DeploymentPage({ name }: { name: string }) {
   );
 }
 
-function Traffic({ details: { deployment, history, versions }, minutes }: { details: Details; minutes: string }) {
+function EndNotice({ details }: { details: Details }) {
+  const notice = endNotice(details.versions[0], details);
+  return (
+    notice && (
+      <Notice tone={notice.tone} title={notice.title}>
+        <span className="wrap">{notice.text}</span>
+      </Notice>
+    )
+  );
+}
+
+function Traffic({ details: { deployment, history }, minutes }: { details: Details; minutes: string }) {
   const x = history.map((interval) => toMillis(interval.endedAt));
   const rate = (key: 'requests' | 'errors' | 'refused') =>
     history.map((interval) => (1000 * interval[key]) / interval.lengthMillis);
@@ -112,14 +124,8 @@ function Traffic({ details: { deployment, history, versions }, minutes }: { deta
   });
   const { traffic, readyReplicas, targetReplicas } = deployment;
   const { embedded } = useSession();
-  const failed = versions[0]?.problem && versions[0];
   return (
     <>
-      {failed && (
-        <Notice tone="bad" title={`The deploy of version ${failed.version} has failed`}>
-          <span className="wrap">{failed.problem}</span>
-        </Notice>
-      )}
       <Stats>
         <Stat label="Requests" value={formatRate(traffic.requestsPerSecond)} unit="a second" />
         <Stat
@@ -227,7 +233,7 @@ function ReplicaCard({ details: { replicas, deployment } }: { details: Details }
 }
 
 function VersionCard({ details }: { details: Details }) {
-  const { versions, deployment } = details;
+  const { versions } = details;
   return (
     <Card title="Versions" flush>
       <Table
@@ -251,11 +257,7 @@ function VersionCard({ details }: { details: Details }) {
           { header: 'Replicas', numeric: true, cell: ({ readyReplicas }) => readyReplicas },
           { header: 'Note', grow: true, wrap: true, wideOnly: true, cell: ({ problem }) => problem ?? '' },
         ]}
-        empty={
-          <Empty title={`Version ${deployment.version} serves`}>
-            The list began again when the controller restarted.
-          </Empty>
-        }
+        empty={<Empty title="No version is listed">The list began again when the controller restarted.</Empty>}
       />
     </Card>
   );

@@ -72,7 +72,8 @@ export function ServingPage() {
             ]}
             empty={
               <Empty title="Nothing is deployed" command="mobula demo --keep">
-                A deployment appears here when a program calls deploy.
+                A deployment appears here after mobula.deploy in Python, Deployment.deploy in Java, or the command
+                mobula serve deploy.
               </Empty>
             }
           />

@@ -4,6 +4,7 @@ import { toApiError } from '../../api/error';
 import { useSession } from '../../app/session';
 import { Card, Code, Empty, Notice, Tag } from '../../components';
 import { formatBytes, formatDuration } from '../../text/format';
+import { noFormReason } from './rollout';
 
 /** The routes of a deployment, with a form that sends one request. */
 export function TryCard({
@@ -42,15 +43,22 @@ export function TryCard({
     }
   }
 
+  const routes = deployment.routes.length > 0 && (
+    <p className="muted wrap">
+      Routes of version {deployment.targetVersion}: <code>{deployment.routes.join(', ')}</code>
+    </p>
+  );
   if (route === undefined) {
+    const { title, text } = noFormReason(deployment);
     return (
       <Card title="Try a route">
-        <Empty title="No HTTP routes">Programs call this deployment through its handle.</Empty>
+        <Empty title={title}>{text}</Empty>
+        {routes}
       </Card>
     );
   }
   return (
-    <Card title="Try a route" actions={<Tag>{needsToken ? 'needs a token' : 'open to all'}</Tag>}>
+    <Card title="Try a route" actions={<Tag>{needsToken ? 'needs a token' : 'needs no token'}</Tag>}>
       <form className="stack tight" onSubmit={(event) => void send(event, route)}>
         <label className="field">
           Route
@@ -91,6 +99,7 @@ export function TryCard({
         {failure && <Notice tone="bad">{failure}</Notice>}
         {answer && <Code text={answer.body} maxHeight={240} />}
       </form>
+      {routes}
     </Card>
   );
 }

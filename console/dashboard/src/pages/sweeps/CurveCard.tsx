@@ -11,7 +11,7 @@ import type { TrialFilters } from './TrialTable';
 const BEST = { label: 'best', color: 'var(--series-1)' };
 const RUNNING = { label: 'running', color: 'var(--series-2)' };
 const COMPLETED = { label: 'completed', color: 'var(--series-0)' };
-const OTHER = { label: 'stopped or paused', color: 'var(--idle-fill)' };
+const OTHER = { label: 'stopped or waiting', color: 'var(--idle-fill)' };
 const FAILED = { label: 'failed', color: 'var(--bad-fill)' };
 
 const KINDS = [BEST, RUNNING, FAILED, COMPLETED, OTHER];
@@ -19,7 +19,7 @@ const KINDS = [BEST, RUNNING, FAILED, COMPLETED, OTHER];
 function kindOf(status: Schemas['TrialStatus']) {
   if (status === 'RUNNING') return RUNNING;
   if (status === 'COMPLETED') return COMPLETED;
-  return ['FAILED', 'LOST', 'DIVERGED', 'TIMED_OUT'].includes(status) ? FAILED : OTHER;
+  return ['FAILED', 'LOST', 'DIVERGED', 'SILENT', 'TIMED_OUT'].includes(status) ? FAILED : OTHER;
 }
 
 interface CurveCardProps {
@@ -28,7 +28,7 @@ interface CurveCardProps {
   onPick: (trial: string) => void;
 }
 
-/** The learning curves of the best and the running trials of the selection. */
+/** The learning curves of a part of the selected trials. */
 export function CurveCard({ sweep, filters, onPick }: CurveCardProps) {
   const [metric, setMetric] = useQueryParam('metric', sweep.objective);
   const polled = useGet(
@@ -64,7 +64,7 @@ export function CurveCard({ sweep, filters, onPick }: CurveCardProps) {
   const shown =
     data &&
     data.curves.length < data.total &&
-    `${data.curves.length} of ${formatCount(data.total)}: the best and the running trials`;
+    `${data.curves.length} of ${formatCount(data.total)}: the best trials, and some of any that run or have failed`;
   return (
     <Section
       title="Learning curves"

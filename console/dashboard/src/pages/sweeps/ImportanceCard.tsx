@@ -15,16 +15,18 @@ export function ImportanceCard({
   everyMillis: number;
 }) {
   const importance = useGet('/api/v1/sweeps/{id}/importance', { path: { id } }, { everyMillis });
+  const unit = options.repeats ? 'configuration' : 'trial';
   return (
     <Section
       title="Importance"
-      hint={importance.data && `from ${plural(importance.data.trials, options.repeats ? 'configuration' : 'trial')}`}
+      hint={importance.data && `from ${plural(importance.data.trials, unit)}`}
       of={importance}
     >
       {({ trials, leastTrials, parameters }) =>
         parameters.length === 0 ? (
           <Empty title="No estimate">
-            It needs {leastTrials} ended trials that differ in their parameters and values.
+            It needs {plural(leastTrials, unit)} that have ended without a failure, and that differ in their parameters
+            and values.
           </Empty>
         ) : (
           <>

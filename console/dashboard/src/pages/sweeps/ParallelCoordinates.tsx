@@ -2,7 +2,17 @@ import { useEffect, useMemo, useRef, useState, type PointerEvent } from 'react';
 import { useStore } from '../../api/store';
 import { theme } from '../../app/theme';
 import { useWidth } from '../../components';
-import { conditionsFor, rangesOf, scaled, selectedTrials, shorten, tickText, type Axis, type AxisData } from './axes';
+import {
+  conditionsFor,
+  isWorseAtTop,
+  rangesOf,
+  scaled,
+  selectedTrials,
+  shorten,
+  tickText,
+  type Axis,
+  type AxisData,
+} from './axes';
 import { paintTrials } from './paintTrials';
 import type { Where } from './useWhere';
 import './sweeps.css';
@@ -16,8 +26,14 @@ const LONGEST_LABEL = 14;
 
 const yOf = (position: number) => TOP + (1 - position) * (HEIGHT - TOP - BOTTOM);
 
-/** One line for each trial across its parameters and its value. The best trial comes first. */
-export function ParallelCoordinates({ data, where }: { data: AxisData[]; where: Where }) {
+/** The lines of failed trials end beyond the worst value. */
+function failedY(axes: Axis[]): number {
+  const objective = axes.at(-1);
+  return objective && isWorseAtTop(objective) ? TOP - 11 : HEIGHT - 6;
+}
+
+/** One line for each trial across its parameters and its value. The best trial comes first, and the failed ones last. */
+export function ParallelCoordinates({ data, failed, where }: { data: AxisData[]; failed: number; where: Where }) {
   const [box, room] = useWidth();
   const canvas = useRef<HTMLCanvasElement>(null);
   const colors = useStore(theme);
@@ -27,8 +43,8 @@ export function ParallelCoordinates({ data, where }: { data: AxisData[]; where: 
   const { conditions } = where;
 
   useEffect(() => {
-    if (canvas.current) drawLines(canvas.current, axes, selectedTrials(axes, conditions), width, gap);
-  }, [axes, conditions, width, gap, colors]);
+    if (canvas.current) drawLines(canvas.current, axes, selectedTrials(axes, conditions), failed, { width, gap });
+  }, [axes, conditions, failed, width, gap, colors]);
 
   return (
     <div ref={box} className="coordinates">
@@ -37,16 +53,30 @@ export function ParallelCoordinates({ data, where }: { data: AxisData[]; where: 
         {axes.map((axis, index) => (
           <BrushedAxis key={axis.column} axis={axis} x={SIDE + index * gap} where={where} />
         ))}
+        {failed > 0 && (
+          <g className="axis-tick">
+            <text x={width - SIDE + 36} y={failedY(axes)}>
+              failed
+            </text>
+          </g>
+        )}
       </svg>
     </div>
   );
 }
 
-function drawLines(canvas: HTMLCanvasElement, axes: Axis[], selected: boolean[], width: number, gap: number) {
-  paintTrials(canvas, { width, height: HEIGHT }, selected, (pen, trial) => {
+function drawLines(
+  canvas: HTMLCanvasElement,
+  axes: Axis[],
+  selected: boolean[],
+  failed: number,
+  { width, gap }: { width: number; gap: number },
+) {
+  paintTrials(canvas, { width, height: HEIGHT }, selected, failed, (pen, trial) => {
     axes.forEach((axis, index) => {
       const value = axis.values[trial];
       if (value != null) pen.lineTo(SIDE + index * gap, yOf(axis.positionOf(value)));
+      else if (axis.column === 'value') pen.lineTo(SIDE + index * gap, failedY(axes));
     });
   });
 }

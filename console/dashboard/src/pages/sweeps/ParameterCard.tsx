@@ -2,7 +2,7 @@ import { useState, type FormEvent } from 'react';
 import type { Schemas } from '../../api/client';
 import type { Polled } from '../../api/usePoll';
 import { Empty, Icon, Section } from '../../components';
-import { columnOf, describeSample, type AxisData } from './axes';
+import { columnOf, describeColors, describeSample, type AxisData } from './axes';
 import { ParallelCoordinates } from './ParallelCoordinates';
 import type { Where } from './useWhere';
 
@@ -14,19 +14,17 @@ export function ParameterCard({
   coordinates: Polled<Schemas['TrialCoordinates']>;
   where: Where;
 }) {
-  const { trials = [], total = 0 } = coordinates.data ?? {};
+  const { trials = [], failed = 0, total = 0 } = coordinates.data ?? {};
   const sample = describeSample(trials.length, total);
-  // With up to ten trials, the best tenth is only the bold line.
-  const colors =
-    trials.length > 10 ? 'The best is bold, and the rest of the best tenth is orange.' : 'The best is bold.';
+  const colors = describeColors(trials.length - failed, failed);
   return (
-    <Section title="Parameters" hint={`Drag along an axis to select trials. ${colors}${sample}`} of={coordinates}>
+    <Section title="Parameters" hint={`Drag along an axis to select trials.${colors}${sample}`} of={coordinates}>
       {({ trials, axes }) =>
         trials.length === 0 ? (
-          <Empty title="No trial has a value yet" />
+          <Empty title="No trial has a value" />
         ) : (
           <>
-            <ParallelCoordinates data={axes} where={where} />
+            <ParallelCoordinates data={axes} failed={failed} where={where} />
             <Selection axes={axes} where={where} />
           </>
         )

@@ -28,13 +28,13 @@ export function ScatterCard({ coordinates, conditions, onPick }: ScatterCardProp
     `Each point is a trial.${objective?.log ? ' The values have a logarithmic scale.' : ''}${describeSample(data.trials.length, data.total)}`;
   return (
     <Section title="Value by parameter" hint={hint} of={coordinates}>
-      {({ trials }) =>
+      {({ trials, failed }) =>
         !objective || trials.length === 0 ? (
-          <Empty title="No trial has a value yet" />
+          <Empty title="No trial has a value" />
         ) : (
           <div className="scatter-plots">
             {parameters.map((parameter) => (
-              <Plot key={parameter.column} {...{ parameter, objective, trials, selected, onPick }} />
+              <Plot key={parameter.column} {...{ parameter, objective, trials, failed, selected, onPick }} />
             ))}
           </div>
         )
@@ -47,11 +47,12 @@ interface PlotProps {
   parameter: Axis;
   objective: Axis;
   trials: string[];
+  failed: number;
   selected: boolean[];
   onPick: (trial: string) => void;
 }
 
-function Plot({ parameter, objective, trials, selected, onPick }: PlotProps) {
+function Plot({ parameter, objective, trials, failed, selected, onPick }: PlotProps) {
   const [box, width] = useWidth<HTMLElement>();
   const canvas = useRef<HTMLCanvasElement>(null);
   const colors = useStore(theme);
@@ -60,13 +61,13 @@ function Plot({ parameter, objective, trials, selected, onPick }: PlotProps) {
 
   useEffect(() => {
     if (!canvas.current || width === 0) return;
-    paintTrials(canvas.current, { width, height: HEIGHT }, selected, (pen, trial) => {
+    paintTrials(canvas.current, { width, height: HEIGHT }, selected, failed, (pen, trial) => {
       const point = scatter.points[trial];
       if (!point) return;
       pen.arc(point.x, point.y, 2.5, 0, 2 * Math.PI);
       pen.fill();
     });
-  }, [scatter, selected, width, colors]);
+  }, [scatter, selected, failed, width, colors]);
 
   function pick(event: MouseEvent) {
     const trial = trials[trialAt(scatter, placeOf(event)) ?? -1];
@@ -77,7 +78,7 @@ function Plot({ parameter, objective, trials, selected, onPick }: PlotProps) {
   const title =
     hovered === undefined
       ? undefined
-      : `${trials[hovered]}: ${describe(parameter, hovered)}, ${describe(objective, hovered)}`;
+      : `${trials[hovered]}: ${describe(parameter, hovered)}, ${hovered < trials.length - failed ? describe(objective, hovered) : 'failed'}`;
   return (
     <figure ref={box} className="scatter-plot">
       <svg width={width} height={HEIGHT} aria-hidden>

@@ -73,7 +73,7 @@ function SweepParts({ sweep }: { sweep: Schemas['Sweep'] }) {
       )}
       <Stats>
         <Stat
-          label={`${sweep.direction === 'maximize' ? 'Highest' : 'Lowest'} ${repeats ? 'mean ' : ''}${sweep.objective}`}
+          label={`Best ${repeats ? 'mean ' : ''}${sweep.objective} (${sweep.direction === 'maximize' ? 'higher' : 'lower'} is better)`}
           value={formatNumber(repeats ? sweep.bestSoFar.values.at(-1) : best?.value)}
           unit={best?.id}
         >

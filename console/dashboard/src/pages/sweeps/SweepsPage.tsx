@@ -60,7 +60,7 @@ export function SweepsPage() {
         ]}
         empty={
           <Empty title="No sweeps" command="mobula demo">
-            A sweep appears here when a program calls Tuner.fit.
+            A sweep appears here when a program calls mobula.sweep in Python or Tuner.fit in Java.
           </Empty>
         }
       />

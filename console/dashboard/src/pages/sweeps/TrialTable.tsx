@@ -15,6 +15,7 @@ import {
   type Column,
 } from '../../components';
 import { formatDuration, formatNumber } from '../../text/format';
+import { earlierTasks } from './earlierTasks';
 import { formatAll, valueOf } from './values';
 import { NamedTaskLog } from '../logs/logs';
 
@@ -107,9 +108,7 @@ export function TrialTable({ sweep, filters, onPick }: TrialTableProps) {
       rowKey={(trial) => trial.id}
       onRowClick={(trial) => onPick(trial.id)}
       pageSize={15}
-      empty={
-        <Empty title={filters.where.length > 0 ? 'No trial is in the selected ranges' : 'No trial has started yet'} />
-      }
+      empty={<Empty title={filters.where.length > 0 ? 'No trial is in the selected ranges' : 'No trial has started'} />}
     />
   );
 }
@@ -162,7 +161,10 @@ export function TrialDialog({
               {sweep.job && (
                 <>
                   <h3>Output</h3>
-                  <NamedTaskLog job={sweep.job} task={`${sweep.name}/${name}`} />
+                  <NamedTaskLog
+                    present={{ job: sweep.job, task: `${sweep.name}/${name}` }}
+                    earlier={earlierTasks(sweep, name)}
+                  />
                 </>
               )}
             </div>

@@ -71,8 +71,22 @@ export function tickText(axis: Axis, tick: number): string {
   return digits > 3 ? String(value) : formatNumber(value);
 }
 
+/** Whether the worse values of an objective lie at the top of its axis. The best trial comes first. */
+export function isWorseAtTop({ values: [best], positionOf }: Axis): boolean {
+  return best == null || positionOf(best) <= 0.5;
+}
+
 export function shorten(text: string, maxLength: number): string {
   return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+}
+
+/** Names only the colours that a plot has. With up to ten values, the best tenth is only the bold trial. */
+export function describeColors(withValue: number, failed: number): string {
+  return [
+    withValue > 0 ? ' The best selected one is bold.' : '',
+    withValue > 10 ? ' The best tenth is orange.' : '',
+    failed > 0 ? ' Failed ones are red.' : '',
+  ].join('');
 }
 
 export function describeSample(shown: number, total: number): string {

@@ -33,7 +33,7 @@ export function OptionCard({ of: { name, saved, job, options } }: OptionCardProp
   const all = Object.entries(options).map(([label, value]) => [formatWord(label), formatValue(value) ?? ''] as const);
   const short = all.filter(([, text]) => text.length <= LONGEST_FACT);
   return (
-    <Card title="Options" actions={job && <Link to={path`/logs?job=${job}`}>Output of its job</Link>}>
+    <Card title="Options" actions={job && <Link to={path`/logs?job=${job}`}>Output of its last job</Link>}>
       <Facts facts={{ Name: name, 'Can be resumed': saved ? 'yes' : 'no', ...Object.fromEntries(short) }} />
       {all
         .filter((option) => !short.includes(option))

@@ -1,8 +1,10 @@
-import { shorten, tickText, type Axis } from './axes';
+import { isWorseAtTop, shorten, tickText, type Axis } from './axes';
 
 export const HEIGHT = 216;
 const TOP = 8;
 const BOTTOM = 28;
+/** The room for the row of failed trials, beyond the worst value. */
+const FAILED_ROW = 22;
 /** The room beside the first and the last value, for their labels. */
 const SIDE = 24;
 const CHARACTER_WIDTH = 6.5;
@@ -27,9 +29,15 @@ export interface Scatter {
   yLabels: Label[];
 }
 
+/** The trials without a value have failed. They get a row of their own. */
 export function layOut(parameter: Axis, objective: Axis, width: number): Scatter {
-  const yOf = (value: number) => TOP + (1 - objective.positionOf(value)) * (HEIGHT - TOP - BOTTOM);
+  const hasFailed = objective.values.includes(null);
+  const failedY = isWorseAtTop(objective) ? TOP : HEIGHT - BOTTOM;
+  const room = hasFailed ? FAILED_ROW : 0;
+  const top = failedY === TOP ? TOP + room : TOP;
+  const yOf = (value: number) => top + (1 - objective.positionOf(value)) * (HEIGHT - TOP - BOTTOM - room);
   const yLabels = objective.ticks.map((tick) => ({ at: yOf(tick), text: tickText(objective, tick) }));
+  if (hasFailed) yLabels.unshift({ at: failedY, text: 'failed' });
   const left = 8 + Math.max(0, ...yLabels.map(widthOf));
   const side = Math.max(SIDE, parameter.categories ? (width - left) / parameter.categories.length / 2 : 0);
   const xOf = (value: number) => left + side + parameter.positionOf(value) * (width - left - 2 * side);
@@ -42,7 +50,7 @@ export function layOut(parameter: Axis, objective: Axis, width: number): Scatter
   });
   const points = parameter.values.map((setting, trial) => {
     const value = objective.values[trial];
-    return setting === null || value == null ? undefined : { x: xOf(setting), y: yOf(value) };
+    return setting === null ? undefined : { x: xOf(setting), y: value == null ? failedY : yOf(value) };
   });
   return { left, points, xLabels: withoutOverlaps(xLabels, widthOf), yLabels: withoutOverlaps(yLabels, () => 10) };
 }

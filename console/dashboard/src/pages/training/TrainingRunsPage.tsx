@@ -31,7 +31,7 @@ export function TrainingRunsPage() {
         ]}
         empty={
           <Empty title="No training runs" command="mobula demo">
-            A run appears here when a program calls Trainer.fit.
+            A run appears here when a program calls mobula.train in Python or Trainer.fit in Java.
           </Empty>
         }
       />

@@ -43,7 +43,7 @@ export function TriggerTable({ workflow }: { workflow?: string }) {
       ]}
       empty={
         <Empty title="No triggers" command="mobula apply nightly.yaml">
-          Declare them in a workflow file, or call Triggers.set in a program.
+          Declare them in a workflow file, or call mobula.schedule in Python or Triggers.set in Java.
         </Empty>
       }
     />

@@ -59,7 +59,7 @@ export function WorkflowsPage() {
         ]}
         empty={
           <Empty title="No workflow is registered" command="mobula apply pipelines">
-            Apply a folder of workflow files, or call Workflows.register in a program.
+            Apply a folder of workflow files, or call mobula.register in Python or Workflows.register in Java.
             <OtherProjects />
           </Empty>
         }

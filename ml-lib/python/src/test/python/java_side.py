@@ -73,6 +73,7 @@ class JavaSide:
         self.answer = lambda kind, *values: None
         self.asks = []
         self.imported = []
+        self.prepared_nanos = 0
         self.ended_loans = []
         self.rooms = []
         self.keeps_pickles = False
@@ -144,6 +145,8 @@ class JavaSide:
                 self.ended_loans += list(numbers)[1:]
             case "Imported":
                 self.imported += texts()
+            case "Prepared":
+                self.prepared_nanos += list(numbers)[1]
             case "Returned":
                 call, _ = next(numbers), next(numbers)
                 self._events[call].append([self._loaded(numbers, blobs)])

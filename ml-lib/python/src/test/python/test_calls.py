@@ -208,6 +208,17 @@ def test_a_library_is_offered_for_preloading_unless_its_import_may_differ(java, 
     assert sorted(java.imported) == reported
 
 
+def test_the_import_of_a_function_is_a_wait_also_if_it_raises(java, project):
+    project({"imported_once.py": "def run(): raise KeyError"})
+    with pytest.raises(Failure):
+        java.call("imported_once:run")
+    first = java.prepared_nanos
+    with pytest.raises(Failure):
+        java.call("imported_once:run")
+
+    assert java.prepared_nanos == first > 0
+
+
 def test_a_missing_file_of_the_project_is_explained(java):
     with pytest.raises(Failure, match=r"data/a\.csv.*without \.env and the files that Git ignores"):
         java.call("os:stat", "data/a.csv")

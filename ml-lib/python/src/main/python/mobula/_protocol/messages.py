@@ -123,6 +123,13 @@ class Waits(NamedTuple):
     is_waiting: bool
 
 
+class Prepared(NamedTuple):
+    """The worker has spent this time on importing the modules of a call, before the user's function began."""
+
+    call: int
+    nanos: int
+
+
 class Returned(NamedTuple):
     call: int
     values: list[Value]
@@ -205,6 +212,8 @@ class Printed(NamedTuple):
 Order = Submit | Call | Tell
 Question = Get | Ask
 End = Returned | Raised | Failed | Exited
-Outgoing = Order | Drop | Question | Abandon | Waits | End | Imported
+_FirstOutgoing = Order | Drop | Question | Abandon | Waits | End | Imported
+Outgoing = _FirstOutgoing | Prepared
 Incoming = Answer | Refusal | Run | Stop | Printed
-KINDS: tuple[Any, ...] = typing.get_args(Outgoing) + typing.get_args(Incoming)
+KINDS: tuple[Any, ...] = (*typing.get_args(_FirstOutgoing), *typing.get_args(Incoming), Prepared)
+"""A frame names its kind by the position in this list, so new kinds go to its end."""

@@ -3,6 +3,7 @@
 import os
 import sys
 import threading
+import time
 from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Any
@@ -10,7 +11,7 @@ from typing import Any
 from mobula._errors import MobulaError
 from mobula._protocol import caller, packing
 from mobula._protocol.caller import WorkerConnection
-from mobula._protocol.messages import End, Returned, Run
+from mobula._protocol.messages import End, Prepared, Returned, Run
 from mobula._values import values
 from mobula._worker import sigterm
 
@@ -28,7 +29,7 @@ class Call:
         self.retried: Any = None
         """The option `retry_exceptions`."""
         self.begin_nanos = 0
-        """The start of the user's code, moved forward by the time in which its arguments were loaded."""
+        """The start of the user's code."""
         self._watch = sigterm.Watch()
         open_calls[self.number] = self
 
@@ -36,6 +37,11 @@ class Call:
         self.is_stopped = True
         if action := self.on_stop:
             action()
+
+    def count_imports(self, since_nanos: int, modules_before: int) -> None:
+        """Imports are a part of the worker's start, so the task has waited for them."""
+        if len(sys.modules) > modules_before and self.connection.end is None and not self.connection.is_forked:
+            self.connection.send(Prepared(self.number, time.monotonic_ns() - since_nanos))
 
     def with_java_arguments(self, function: Callable[..., Any]) -> Any:
         positional, named = packing.load(self.values.pop())

@@ -1,6 +1,8 @@
 """Takes the calls of one worker from its JVM."""
 
 import socket
+import sys
+import time
 from typing import TYPE_CHECKING
 
 from mobula._protocol import connection
@@ -42,9 +44,11 @@ class Calls:
     def _begin(self, run: Run) -> None:
         call = Call(self._connection, run)
         if run.code is not None and self._of_program is None:
+            begin, modules = time.monotonic_ns(), len(sys.modules)
             from mobula._worker.program_calls import ProgramCalls  # needs cloudpickle, which a node may lack
 
             self._of_program = ProgramCalls(self._files)
+            call.count_imports(begin, modules)
         self._connection.call = None if run.key or run.is_concurrent else run.call
         if self._of_program is not None:
             self._of_program.start(call, run.code)

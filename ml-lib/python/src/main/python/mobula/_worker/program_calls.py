@@ -136,19 +136,20 @@ class ProgramCalls:
             raise KeyboardInterrupt
         if call.name is None:
             targets.restore_folder()
-        begin = time.monotonic_ns()
-        function = call.code() if call.name is None else self._method(call, call.name)
+        begin, modules = time.monotonic_ns(), len(sys.modules)
+        try:
+            function = call.code() if call.name is None else self._method(call, call.name)
+            if call.form is None:
+                positional, named, call.retried, given, puts_each = calls.Arguments.load(call.values)
+        finally:
+            call.count_imports(begin, modules)
         if call.form is not None:
             return call.with_java_arguments(function)
-        import_nanos, modules = time.monotonic_ns() - begin, len(sys.modules)
-        positional, named, call.retried, given, puts_each = calls.Arguments.load(call.values)
-        if len(sys.modules) > modules:  # the classes of the arguments were imported, which moves no data
-            import_nanos = time.monotonic_ns() - begin
         if call.name is None:
             options.enter(given)
         context.running.set((call.number, call.name or name_of(function)))
         call.values = []
-        call.begin_nanos = time.monotonic_ns() - import_nanos
+        call.begin_nanos = time.monotonic_ns()
         result = function(*positional, **named)
         if puts_each and isinstance(result, AsyncIterable):
             return _put_each(result)

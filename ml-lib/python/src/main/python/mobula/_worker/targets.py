@@ -5,6 +5,8 @@ import importlib
 import json
 import os
 import pickle
+import sys
+import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -16,6 +18,7 @@ from mobula._remote import received_settings, stored_changes
 from mobula._settings import checksums
 from mobula._snapshot import VALUES_FILE, reader
 from mobula._worker import libraries
+from mobula._worker.call import open_calls
 
 _MAX_LISTED = 30
 
@@ -64,6 +67,7 @@ def resolve(target: str) -> Any:
         )
     if module_name.endswith(".py") or not all(map(str.isidentifier, [*module_name.split("."), *path.split(".")])):
         raise TargetError(f"'{target}' names no Python code. Write module:name, such as train:fit for fit in train.py")
+    begin, modules = time.monotonic_ns(), len(sys.modules)
     try:
         with libraries.watching():
             found = importlib.import_module(module_name)
@@ -75,6 +79,9 @@ def resolve(target: str) -> Any:
         raise TargetError(
             f"There is no module {module_name} in the project or its environment. The project has: {_modules()}"
         ) from None
+    finally:
+        if call := open_calls.get(getattr(connection.active, "call", None) or -1):
+            call.count_imports(begin, modules)
     file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
     if target in _of_earlier_upload:
         checksums.refuse_other_values(_of_earlier_upload[target], _project.resolve())

@@ -19,7 +19,8 @@ public final class EachNode {
     public static <T> List<ObjectRef<T>> submit(Mobula session, String name, Task<T> task) {
         return session.cluster().nodes().stream()
                 .filter(node -> node.capacity().amount(Resources.CPU) > 0)
-                .map(node -> session.task()
+                .map(node -> Providers.get()
+                        .unlisted(session.task())
                         .name(name)
                         .cpus(0)
                         .preferNode(node.name())

@@ -233,6 +233,9 @@ public interface MobulaProvider {
         return () -> {};
     }
 
+    /** Shows this much of the past time of the task on this thread as waiting. */
+    default void countAsWaited(long nanos) {}
+
     /**
      * For a task that only passes a call on to another process. The returned action takes the nanoseconds of the user's
      * code there. The timeline then shows the task's other time as moving data.

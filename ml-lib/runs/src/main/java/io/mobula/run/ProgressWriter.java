@@ -60,6 +60,7 @@ final class ProgressWriter<E> {
     private long runVersion = Journal.ABSENT;
 
     private long logVersion = Journal.ABSENT;
+    private List<String> earlierJobs = List.of();
     private boolean ownsLog;
     private boolean needsRewrite = true;
     private long rewrites;
@@ -143,7 +144,9 @@ final class ProgressWriter<E> {
             var edition = new ProgressHeader.Edition(writer, rewrites);
             boolean unsaved = target instanceof Target.Unsaved;
             RecordJournal.setHeader(
-                    change, log, new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline(), job));
+                    change,
+                    log,
+                    new ProgressHeader(edition, unsaved, System.currentTimeMillis(), sum.headline(), job, earlierJobs));
             boolean changesRun = unsaved && (runVersion == Journal.ABSENT || end.isPresent());
             if (changesRun) setSummary(change, (Target.Unsaved) target, end);
             OptionalLong version = store.journal().commit(change);
@@ -184,6 +187,7 @@ final class ProgressWriter<E> {
         if (run.isEmpty() || (ownsLog && !own)) return false;
         runVersion = run.get().version();
         logVersion = log.version();
+        earlierJobs = log.value().map(found -> found.jobsBefore(job)).orElse(List.of());
         State state = run.get().summary().state();
         if (target instanceof Target.Unsaved unsaved && (state == State.CANCELLING || state == State.CANCELLED))
             unsaved.onCancel.run();

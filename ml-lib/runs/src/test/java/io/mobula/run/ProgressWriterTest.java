@@ -141,6 +141,17 @@ class ProgressWriterTest {
     }
 
     @Test
+    void theLogNamesTheJobsThatHaveWrittenItBefore() {
+        assertTrue(write(unsaved(), "start"));
+        for (String job : List.of("driver-1", "driver-2", "driver-2", "driver-3"))
+            assertTrue(write(new ProgressWriter<>(store, new Target.Saved(RUN.id()), source, Optional.of(job)), job));
+        var reader = new ProgressReader<>(RUN.id(), Texts::new);
+        assertTrue(reader.refresh(store.journal()).isPresent());
+        assertEquals(Optional.of("driver-3"), reader.job());
+        assertEquals(List.of("driver-1", "driver-2"), reader.earlierJobs());
+    }
+
+    @Test
     void aViewerSeesEachEntryOnceThroughBatchesAndRewrites() {
         ProgressWriter<RunId> writer = unsaved();
         var viewer = new ProgressReader<>(RUN.id(), Texts::new);

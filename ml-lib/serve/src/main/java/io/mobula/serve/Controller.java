@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It passes all calls to one thread, where a {@link DeploymentManager} keeps the state.
  */
+@Unlisted
 final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.Controller, AutoCloseable {
     static final String NAME = ServeMonitor.CONTROLLER;
 
@@ -202,13 +203,11 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     }
 
     /** Returns all listeners that were opened since this controller was first started, including those that have ended. */
-    @Unlisted
     List<Listener> listeners() throws Exception {
         return inLoop(manager::listeners);
     }
 
     @Override
-    @Unlisted
     public List<ServeMonitor.Address> addresses() throws Exception {
         return listeners().stream()
                 .map(listener -> new ServeMonitor.Address(listener.actor(), listener.uri()))
@@ -244,7 +243,6 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
     }
 
     /** Does nothing. The controller calls this method on itself when its state has changed outside a call, because the runtime takes a snapshot after each call. */
-    @Unlisted
     void changed() {
         // only the call itself matters
     }

@@ -135,9 +135,7 @@ final class DeploymentManager {
     private void decide(DeploymentState before, FleetEvent event) {
         decisions.note(before, event);
         if (event instanceof FleetEvent.RollbackAsked rollback) {
-            histories
-                    .of(before.name())
-                    .failed(versions.ordinal(rollback.version()), "rolled back: " + rollback.reason());
+            histories.rolledBack(rollback, versions.ordinal(rollback.version()));
             if (!before.updating()) before.previous().ifPresent(plan -> traffic.forget(plan.version()));
             take(rollback.within(
                     versions.deployNanos(before.rollbackTarget().orElseThrow().version())));
@@ -347,10 +345,8 @@ final class DeploymentManager {
                 fleet.holding(id)
                         .ifPresent(deployment -> histories.of(deployment.name()).add(before, now));
             case Finding.Lost(String id, Throwable error) -> {
-                // A version that crashes its process reports no failed requests. A replica that has never
-                // reported may have ended with the cluster, which says nothing about its version.
-                if (replicas.containsKey(id) && replicas.get(id).report().isPresent())
-                    fleet.replica(id).ifPresent(replica -> traffic.ran(replica.version(), 1, 1));
+                // A version that crashes its process reports no failed requests.
+                if (hasReported(id)) fleet.replica(id).ifPresent(replica -> traffic.ran(replica.version(), 1, 1));
                 ended(id, error);
             }
         }
@@ -368,14 +364,21 @@ final class DeploymentManager {
         persist();
     }
 
+    /** A replica that has never reported to this controller may have ended with the cluster, which is no fault. */
+    private boolean hasReported(String id) {
+        return monitor(id).flatMap(ReplicaMonitor::report).isPresent();
+    }
+
     private void ended(String id, Throwable error) {
         Optional<ReplicaState> state = fleet.replica(id);
+        boolean hasReported = hasReported(id);
         kill(id);
         if (state.isEmpty()) return;
         Throwable thrown = Errors.unwrapped(error);
         boolean factory = thrown instanceof MobulaException e && e.code() == ErrorCode.ACTOR_CREATION_FAILED;
         if (factory) causes.put(state.get().version(), thrown.getCause() == null ? thrown : thrown.getCause());
-        decisions.noteEnd(fleet, state.get(), thrown);
+        decisions.logEnd(fleet, state.get(), thrown);
+        if (hasReported) decisions.countEnd(fleet, state.get(), thrown);
         String detail = factory && thrown.getCause() != null ? thrown.getCause().toString() : thrown.toString();
         boolean noNode = thrown instanceof MobulaException e && e.code() == ErrorCode.PLACEMENT_INFEASIBLE;
         take(new FleetEvent.ReplicaEnded(id, factory ? End.FACTORY_FAILED : noNode ? End.NO_NODE : End.DIED, detail));
@@ -384,8 +387,7 @@ final class DeploymentManager {
     private void settle(FleetEffect.Settle settle) {
         DeployProgress outcome = DeployProgress.of(settle.settlement(), table, causes.remove(settle.version()));
         LOG.info("Deployment {} version {}: {}", settle.deployment(), settle.version(), settle.settlement());
-        if (outcome instanceof DeployProgress.Failed failed && failed.reason() != FleetEffect.Reason.ROLLED_BACK)
-            histories.of(settle.deployment()).failed(versions.ordinal(settle.version()), failed.detail());
+        histories.settled(settle, versions.ordinal(settle.version()));
         polls.settled(settle.version(), outcome);
     }
 

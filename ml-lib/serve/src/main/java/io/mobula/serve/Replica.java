@@ -330,10 +330,12 @@ final class Replica implements AutoCloseable {
     }
 
     /** See {@link TrialClaim#take}. */
+    @Unlisted
     boolean claim(long router) {
         return claim.take(router);
     }
 
+    @Unlisted
     Vitals vitals() {
         return new Vitals(limits, running.measure(), memory.measure());
     }
@@ -357,6 +359,7 @@ final class Replica implements AutoCloseable {
     }
 
     /** See {@link Metrics#neededReplicas}. */
+    @Unlisted
     Optional<Double> neededReplicas() throws Exception {
         return Metrics.neededReplicas(user, targetMetric);
     }
@@ -368,6 +371,7 @@ final class Replica implements AutoCloseable {
         }
     }
 
+    @Unlisted
     Optional<TokenFigures> tokenFigures() {
         return user instanceof RunningServer server ? server.tokenFigures() : Optional.empty();
     }

@@ -4,6 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.MobulaException;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.core.ReplicaHealth;
 import io.mobula.serve.core.ReplicaHealth.State;
 import io.mobula.serve.monitor.RequestCounts;
@@ -172,6 +173,7 @@ final class ReplicaMonitor {
     }
 
     /** A replica of an earlier release does not have this method, and so counts as not awaited. */
+    @Unlisted
     private void askWhetherAwaited(ActorHandle<Replica> control, Optional<Duration> ofStreams) {
         var _ = control.call(replica -> replica.isAwaited(ofStreams))
                 .toCompletableFuture()

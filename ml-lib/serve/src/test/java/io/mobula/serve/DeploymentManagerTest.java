@@ -65,6 +65,31 @@ class DeploymentManagerTest {
         }
     }
 
+    @Test
+    void aReplicaThatHasEndedWithItsControllerIsNoFault() throws Exception {
+        ControllerSnapshot last;
+        try (var loop = Executors.newSingleThreadScheduledExecutor()) {
+            var manager = new DeploymentManager(serving, loop);
+            loop.submit(() -> manager.deploy(FACTS, starter(), "test")).get();
+            while (ready(manager, loop).isEmpty()) Thread.sleep(5);
+            last = loop.submit(manager::snapshot).get();
+            loop.shutdownNow();
+        }
+        last.replicas().getFirst().handle().kill();
+        while (isThere("model#1")) Thread.sleep(5);
+        try (var loop = Executors.newSingleThreadScheduledExecutor()) {
+            var manager = new DeploymentManager(serving, loop);
+            loop.submit(() -> manager.restore(last)).get();
+            while (!ready(manager, loop).equals(List.of("model#2"))) {
+                loop.submit(manager::tick).get();
+                Thread.sleep(5);
+            }
+            var details = loop.submit(() -> manager.details("model")).get().orElseThrow();
+            assertEquals(List.of(), details.rollout().decisions());
+            loop.shutdownNow();
+        }
+    }
+
     private static String linesAfter(DeploymentManager manager, ExecutorService loop, ReplicaHealth.Decision health)
             throws Exception {
         List<String> lines = loop.submit(() -> {

@@ -27,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(300)
 class RolloutProcessIT {
-    /** After a restart, the controller may report the replica that has ended with its node. */
-    private static final String ENDED_WITH_NODE = "Faults of replicas: 1\\. .* died: it came back as .*";
-
     static final class Model {
         private final String text = Files.readString(ReplicaContext.current().file("model.txt"));
 
@@ -136,18 +133,7 @@ class RolloutProcessIT {
                 Mobula mobula = again.connect();
                 Serve serve = Serve.on(mobula)) {
             Handle<Model> model = serve.handle("model", Model.class);
-            RolloutDetails after = rollout(mobula);
-            var earlier = after.decisions().stream()
-                    .filter(line -> !line.text().matches(ENDED_WITH_NODE))
-                    .toList();
-            assertEquals(
-                    before,
-                    new RolloutDetails(
-                            after.autoscaling(),
-                            after.candidate(),
-                            after.rollbackVersion(),
-                            after.errorLimit(),
-                            earlier));
+            assertEquals(before, rollout(mobula));
             Run<?> run = Workflows.on(mobula).find("rollout.model-1").orElseThrow();
             assertEquals(RunStatus.State.RUNNING, run.status().state());
             run.cancel();

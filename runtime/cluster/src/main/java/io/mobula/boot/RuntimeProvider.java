@@ -245,6 +245,11 @@ public final class RuntimeProvider implements MobulaProvider {
     }
 
     @Override
+    public void countAsWaited(long nanos) {
+        RunningTask.times().addWait(nanos);
+    }
+
+    @Override
     public LongConsumer countPassedCall() {
         return RunningTask.times().passCallOn();
     }

@@ -15,37 +15,43 @@ public final class BodyTimes {
     private long waitNanos;
     private long moveNanos;
     private long waitsSinceNanos;
-    private boolean isWaiting;
+
+    /** Waits can nest: the start of a Python worker may wait for a value. */
+    private int openWaits;
+
     private boolean isCounted;
 
-    /** Does nothing if the body waits already. */
+    /** The body waits until each call of this method has had its {@link #endWait}. */
     public void beginWait() {
-        if (isWaiting) return;
-        waitsSinceNanos = System.nanoTime();
-        isWaiting = true;
+        if (openWaits == 0) waitsSinceNanos = System.nanoTime();
+        openWaits++;
     }
 
     public void endWait() {
-        if (!isWaiting) return;
-        isWaiting = false;
-        waitNanos += System.nanoTime() - waitsSinceNanos;
+        if (openWaits > 0 && --openWaits == 0) waitNanos += System.nanoTime() - waitsSinceNanos;
+    }
+
+    /** Adds a wait that has already ended. */
+    public void addWait(long nanos) {
+        addCopy(nanos, 0);
     }
 
     /** Adds the reading or writing of a large value, and the wait for its bytes. */
     public void addCopy(long waitedNanos, long copyNanos) {
-        if (isWaiting) return;
+        if (openWaits > 0) return;
         waitNanos += waitedNanos;
         moveNanos += copyNanos;
     }
 
     /** See {@link io.mobula.api.spi.MobulaProvider#countPassedCall}. The user's time includes its own waits. */
     public LongConsumer passCallOn() {
+        if (openWaits > 0) return _ -> {};
         long waitedBefore = waitNanos;
         return ownNanos -> moveNanos = Math.max(0, System.nanoTime() - startNanos - waitedBefore - ownNanos);
     }
 
     public long waitNanos(long nowNanos) {
-        return isWaiting ? waitNanos + Math.max(0, nowNanos - waitsSinceNanos) : waitNanos;
+        return openWaits > 0 ? waitNanos + Math.max(0, nowNanos - waitsSinceNanos) : waitNanos;
     }
 
     public long moveNanos() {

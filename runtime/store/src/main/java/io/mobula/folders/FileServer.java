@@ -10,6 +10,7 @@ import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
+import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
@@ -222,7 +223,11 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         String name = "keep the program's files";
         List<ObjectRef<Boolean>> first = hasCopies
                 ? EachNode.submit(session, name, keep)
-                : List.of(session.task().name(name).cpus(0).<Boolean>submit(keep)); // all nodes have one cache
+                : List.of(Providers.get()
+                        .unlisted(session.task())
+                        .name(name)
+                        .cpus(0)
+                        .<Boolean>submit(keep)); // all nodes have one cache
         // A node in place may have been asked before the first copy was made.
         var begun = CompletableFuture.runAsync(
                 () -> {

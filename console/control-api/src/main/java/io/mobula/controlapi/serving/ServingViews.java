@@ -51,6 +51,7 @@ final class ServingViews {
             long readyReplicas,
             Instant deployedAt,
             Optional<VersionLabel.Model> model,
+            Optional<DeploymentDetails.End> end,
             Optional<String> problem) {}
 
     record Interval(
@@ -123,6 +124,7 @@ final class ServingViews {
                         .count(),
                 Instant.ofEpochMilli(version.deployedMillis()),
                 Optional.ofNullable(labels.get(version.number())).flatMap(VersionLabel::model),
+                version.end(),
                 Texts.unlessEmpty(version.problem()));
     }
 

@@ -4,6 +4,7 @@ import io.mobula.tune.progress.ColumnOrder;
 import io.mobula.tune.progress.SweepProgress;
 import io.mobula.tune.progress.TrialRow;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,7 +12,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The schema {@code TrialCoordinates}: the data of a plot with parallel coordinates. */
-record Coordinates(List<String> trials, int total, List<Axis> axes) {
+record Coordinates(List<String> trials, int failed, int total, List<Axis> axes) {
+    private static final String VALUE = "value";
     private static final int MOST_TRIALS = 5_000;
     private static final int BEST_TRIALS = 500;
     private static final int MOST_PARAMETERS = 16;
@@ -26,8 +28,8 @@ record Coordinates(List<String> trials, int total, List<Axis> axes) {
 
     static Coordinates of(SweepProgress sweep) {
         List<TrialRow> all = sweep.trials().stream()
-                .filter(TrialRow::counts)
-                .sorted(sweep.bestFirst())
+                .filter(row -> row.counts() || hasFailed(row))
+                .sorted(Comparator.comparing(Coordinates::hasFailed).thenComparing(sweep.bestFirst()))
                 .toList();
         List<TrialRow> shown = selection(all);
         List<Axis> axes = new ArrayList<>(SweepView.names(shown, TrialRow::config).stream()
@@ -40,8 +42,13 @@ record Coordinates(List<String> trials, int total, List<Axis> axes) {
                                 .stream())
                 .limit(MOST_PARAMETERS)
                 .toList());
-        axis(shown, "value", sweep.setup().objective(), false).ifPresent(axes::add);
-        return new Coordinates(shown.stream().map(TrialRow::id).toList(), all.size(), axes);
+        axis(shown, VALUE, sweep.setup().objective(), false).ifPresent(axes::add);
+        int failed = (int) shown.stream().filter(Coordinates::hasFailed).count();
+        return new Coordinates(shown.stream().map(TrialRow::id).toList(), failed, all.size(), axes);
+    }
+
+    private static boolean hasFailed(TrialRow row) {
+        return row.stage() == TrialRow.Stage.FAILED;
     }
 
     private static List<TrialRow> selection(List<TrialRow> bestFirst) {
@@ -54,8 +61,9 @@ record Coordinates(List<String> trials, int total, List<Axis> axes) {
 
     /** Empty for a parameter with too many different texts. */
     private static Optional<Axis> axis(List<TrialRow> trials, String column, String name, boolean log) {
-        List<@Nullable Object> values =
-                trials.stream().map(row -> row.get(column)).toList();
+        List<@Nullable Object> values = trials.stream()
+                .map(row -> column.equals(VALUE) && hasFailed(row) ? null : row.get(column))
+                .toList();
         if (values.stream().noneMatch(String.class::isInstance))
             return Optional.of(new Axis(column, name, log, Optional.empty(), values));
         List<String> categories = values.stream()

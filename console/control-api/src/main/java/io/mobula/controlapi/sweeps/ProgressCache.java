@@ -10,6 +10,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ final class ProgressCache<M extends ProgressModel<?>> {
      * @param isExecuted false if the run has ended, or its program is gone
      * @param job the driver of the job that has executed it last, on a cluster
      */
-    record Recorded<M>(RunSummary run, boolean isExecuted, Optional<String> job, M progress) {
+    record Recorded<M>(RunSummary run, boolean isExecuted, Optional<String> job, List<String> earlierJobs, M progress) {
         boolean isSaved() {
             return !UnsavedRuns.isUnsaved(run);
         }
@@ -62,7 +63,7 @@ final class ProgressCache<M extends ProgressModel<?>> {
             M progress = reader.refresh(runs.store().journal())
                     .orElseThrow(() -> ApiException.notFound("The " + noun + " " + id
                             + " has recorded no progress. It is still starting, or an earlier release has run it."));
-            return view.apply(new Recorded<>(run, isExecuted, reader.job(), progress));
+            return view.apply(new Recorded<>(run, isExecuted, reader.job(), reader.earlierJobs(), progress));
         }
     }
 

@@ -27,6 +27,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
             boolean saved,
             Optional<String> parent,
             Optional<String> job,
+            List<String> earlierJobs,
             String objective,
             String direction,
             int trials,
@@ -96,6 +97,7 @@ record SweepView(Recorded<SweepProgress> recorded) {
                 recorded.isSaved(),
                 Texts.unlessEmpty(setup.parent()),
                 recorded.job(),
+                recorded.earlierJobs(),
                 setup.objective(),
                 setup.maximize() ? "maximize" : "minimize",
                 progress.plannedTrials(),
@@ -127,6 +129,10 @@ record SweepView(Recorded<SweepProgress> recorded) {
         for (TrialRow row : all)
             if (chosen.size() < mostTrials / 2 && row.status().equals(TrialStatus.RUNNING.name()))
                 chosen.add(row.number());
+        all.stream()
+                .filter(row -> row.stage() == TrialRow.Stage.FAILED)
+                .limit(mostTrials / 5)
+                .forEach(row -> chosen.add(row.number()));
         for (TrialRow row : all) if (chosen.size() < mostTrials) chosen.add(row.number());
         List<TrialCurve> curves = all.stream()
                 .filter(row -> chosen.contains(row.number()))

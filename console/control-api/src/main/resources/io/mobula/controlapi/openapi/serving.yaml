@@ -146,7 +146,7 @@ components:
       properties:
         deployment: { $ref: "#/components/schemas/Deployment" }
         listeners: { type: array, items: { type: string } }
-        paths: { type: array, items: { type: string }, description: The paths that take `POST`. }
+        paths: { type: array, items: { type: string }, description: The paths without parameters that take `POST` in the version that serves. }
         needsToken: { type: boolean }
         replicas: { type: array, items: { $ref: "#/components/schemas/DeploymentReplica" } }
         versions:
@@ -218,7 +218,11 @@ components:
           properties:
             name: { type: string }
             hash: { type: string, description: "For a file, the first 16 digits of its SHA-256 hash." }
-        problem: { type: string, description: Why the deploy has failed. }
+        end:
+          type: string
+          description: The way in which the version was given up. `WITHDRAWN` means that another deploy or a removal came before it served.
+          enum: [FAILED, ROLLED_BACK_ON_ERRORS, ROLLED_BACK_BY_USER, WITHDRAWN]
+        problem: { type: string, description: "Why the deploy has failed, or why the controller has rolled the version back." }
     TrafficInterval:
       type: object
       description: Latencies are the time within a replica, over all replicas. They are absent without requests.

@@ -76,7 +76,7 @@ paths:
     get:
       operationId: getTrialCurves
       tags: [sweeps]
-      summary: Get the learning curves of the best and the running trials
+      summary: Get the learning curves of the best trials, and of some that run or have failed
       x-role: viewer
       parameters:
         - $ref: "#/components/parameters/RecordedRunId"
@@ -102,8 +102,8 @@ paths:
       tags: [sweeps]
       summary: Get the parameters and values of trials as columns
       description: >-
-        Failed trials and those without a report are left out. Of more than 5,000 trials, the answer has the best 500
-        and an even selection of the others.
+        The trials with a value come first, from the best to the worst, and then the failed ones. Of more than 5,000
+        trials, the answer has the first 500 and an even selection of the others.
       x-role: viewer
       parameters: [{ $ref: "#/components/parameters/RecordedRunId" }]
       responses:
@@ -316,6 +316,7 @@ components:
         saved: { type: boolean, description: Whether it was started with `resume()` or `detached()`. }
         parent: { type: string, description: The run whose step has started the sweep. }
         job: { type: string, description: "On a cluster, the job that has executed it last. Its task-log has the output." }
+        earlierJobs: { type: array, items: { type: string }, description: "The last 20 jobs that have executed it before, the oldest first." }
         objective: { type: string, description: The name of the metric. }
         direction: { type: string, enum: [maximize, minimize] }
         trials: { type: integer }
@@ -382,9 +383,10 @@ components:
               curve: { $ref: "#/components/schemas/Curve" }
     TrialCoordinates:
       type: object
-      required: [trials, total, axes]
+      required: [trials, failed, total, axes]
       properties:
         trials: { type: array, items: { type: string } }
+        failed: { type: integer, description: "The number of failed trials at the end of `trials`. They have null on the axis `value`." }
         total: { type: integer, description: The number of trials before the selection. }
         axes: { type: array, items: { $ref: "#/components/schemas/TrialAxis" } }
     TrialAxis:

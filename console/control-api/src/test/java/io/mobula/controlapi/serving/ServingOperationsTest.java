@@ -115,6 +115,7 @@ class ServingOperationsTest {
         JsonNode json = api.get(DEPLOYMENTS + "old").ok();
         assertEquals(1, json.at("/deployment/version").asInt());
         assertTrue(json.at("/versions/0/problem").asString().contains("no weights"), json::toString);
+        assertEquals("FAILED", json.at("/versions/0/end").asString());
         assertEquals(serve.uri().toString(), json.at("/listeners/0").asString());
         assertEquals(403, api.as(Role.RUNNER).delete(DEPLOYMENTS + "old").status());
         assertEquals(204, api.delete(DEPLOYMENTS + "old").status());
@@ -193,6 +194,8 @@ class ServingOperationsTest {
         assertEquals(
                 "Rolled back from version 2 to 1: asked by a user",
                 back.at("/decisions/0/text").asString());
+        assertEquals("ROLLED_BACK_BY_USER", back.at("/versions/0/end").asString());
+        assertTrue(back.at("/versions/0/problem").isMissingNode(), back::toString);
         serve.remove("tried");
     }
 }

@@ -201,6 +201,18 @@ class SweepOperationsTest {
     }
 
     @Test
+    void failedTrialsEndTheCoordinatesWithTheirParametersAndNoValue() {
+        JsonNode json = api.get(sweep + "/coordinates").ok();
+        assertEquals(30, json.get("trials").size());
+        assertEquals(results.failures().size(), json.get("failed").asInt());
+        for (int trial = 0; trial < 30; trial++) {
+            boolean hasFailed = trial >= 30 - results.failures().size();
+            assertEquals(hasFailed, json.at("/axes/0/values/" + trial).asDouble() > 0.3);
+            assertEquals(hasFailed, json.at("/axes/2/values/" + trial).isNull());
+        }
+    }
+
+    @Test
     @Tag("slow")
     void aRunningSweepSaysWhatItWaitsForAndCanBeCancelled() {
         Sweep<Config, Epoch> running = TUNER.trials(3).concurrency(1).start(api.session(), "held", (_, trial) -> {

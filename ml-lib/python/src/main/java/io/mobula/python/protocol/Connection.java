@@ -227,6 +227,10 @@ public final class Connection {
                 OpenCall call = calls.get(waits.call());
                 if (call != null) call.add(waits);
             }
+            case Message.Prepared prepared -> {
+                OpenCall call = calls.get(prepared.call());
+                if (call != null) call.add(prepared);
+            }
             case Message.Question question
             when question.turn().isPresent() -> {
                 OpenCall call = calls.get(question.turn().orElseThrow());

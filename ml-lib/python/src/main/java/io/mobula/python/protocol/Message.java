@@ -67,6 +67,9 @@ public sealed interface Message {
 
     record Waits(long call, boolean isWaiting) implements Message {}
 
+    /** The worker has spent this time on importing the modules of a call, before the user's function began. */
+    record Prepared(long call, long nanos) implements Message {}
+
     /** The last message of a call. */
     sealed interface End extends Message {
         long call();

@@ -29,7 +29,8 @@ record MessageCodec(HeldObjects held) {
             Message.Refusal.class,
             Message.Run.class,
             Message.Stop.class,
-            Message.Printed.class);
+            Message.Printed.class,
+            Message.Prepared.class);
 
     /** A smaller blob is copied faster than it is lent. */
     private static final int MIN_LENT_BYTES = 1 << 16;
@@ -44,6 +45,7 @@ record MessageCodec(HeldObjects held) {
             case "Ask" -> new Message.Ask(in.number(), in.optionalNumber(), in.text(), value(in));
             case "Abandon" -> new Message.Abandon(in.number());
             case "Waits" -> new Message.Waits(in.number(), in.flag());
+            case "Prepared" -> new Message.Prepared(in.number(), in.number());
             case "Returned" -> new Message.Returned(in.number(), values(in), in.number());
             case "Raised" ->
                 new Message.Raised(in.number(), in.flag(), in.text(), in.text(), in.text(), in.text(), in.bytes());

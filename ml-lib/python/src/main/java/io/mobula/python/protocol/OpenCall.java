@@ -119,6 +119,7 @@ public final class OpenCall {
     /** The call goes on after an exception that is not its own. */
     public List<Value> await() throws InterruptedException {
         Runnable resume = () -> {};
+        long preparedNanos = 0;
         try {
             while (!end.isDone() || hasEvents()) {
                 if (!hasEvents()) connection.readFor(this);
@@ -129,11 +130,15 @@ public final class OpenCall {
                         resume.run();
                         resume = waits.isWaiting() ? Providers.get().lendCpus() : () -> {};
                     }
+                    case Message.Prepared prepared -> {
+                        preparedNanos += prepared.nanos();
+                        Providers.get().countAsWaited(prepared.nanos());
+                    }
                     default -> {}
                 }
             }
             if (end.isCompletedExceptionally()) throw (RuntimeException) end.exceptionNow();
-            if (ownNanos > 0) timeline.accept(ownNanos);
+            if (ownNanos > 0) timeline.accept(ownNanos + preparedNanos);
             return end.resultNow();
         } finally {
             resume.run();

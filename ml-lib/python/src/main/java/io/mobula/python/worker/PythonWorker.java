@@ -120,23 +120,25 @@ public final class PythonWorker implements AutoCloseable {
                 .filter(reads -> reads.need() != ReadTracker.Need.FILES)
                 .map(_ -> function)
                 .orElse("");
-        if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return awaitStart(source);
+        if (!Gpus.current().isEmpty() || WorkerHook.find().isPresent()) return start(source, Map.of());
         int threads = ParentProcesses.threads();
         IdleWorkers.Kind kind;
         if (source instanceof ProgramSource program)
             kind = new IdleWorkers.Kind(program.sharingKey(), program.program().id(), Map.of(), threads, only);
         else {
-            Launch launch = ParentProcesses.prepare(source);
+            Launch launch = awaitLaunch(source);
             kind = new IdleWorkers.Kind(launch, RunFolder.owner(), WorkerStart.secrets(launch), threads, only);
         }
         Optional<WorkerProcess> idle = IdleWorkers.take(kind);
-        return new PythonWorker(idle.isPresent() ? idle.get() : awaitStart(source).process, source, Optional.of(kind));
+        return new PythonWorker(
+                idle.isPresent() ? idle.get() : start(source, Map.of()).process, source, Optional.of(kind));
     }
 
-    private static PythonWorker awaitStart(WorkerSource source) throws InterruptedException {
+    /** The first call on a node may install the project's packages. */
+    private static Launch awaitLaunch(WorkerSource source) throws InterruptedException {
         Runnable endWait = Providers.get().countAsWaiting();
         try {
-            return start(source, Map.of());
+            return ParentProcesses.prepare(source);
         } finally {
             endWait.run();
         }

@@ -2,6 +2,7 @@ package io.mobula.python.worker;
 
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.Providers;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.NodeView;
@@ -33,8 +34,20 @@ final class WorkerStart {
 
     private WorkerStart() {}
 
-    /** Most variables are set after the preloaded modules were imported. */
+    /** The task on this thread counts as waiting meanwhile. */
     static WorkerProcess start(WorkerSource source, Map<String, String> variables, boolean getsSecrets, Move move)
+            throws InterruptedException {
+        Runnable endWait = Providers.get().countAsWaiting();
+        try {
+            return fork(source, variables, getsSecrets, move);
+        } finally {
+            endWait.run();
+        }
+    }
+
+    /** Most variables are set after the preloaded modules were imported. */
+    private static WorkerProcess fork(
+            WorkerSource source, Map<String, String> variables, boolean getsSecrets, Move move)
             throws InterruptedException {
         var all = new HashMap<>(Gpus.current().environment());
         if (source instanceof ProgramSource own) all.putAll(own.program().plainVariables());

@@ -10,6 +10,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
+import io.mobula.api.spi.Unlisted;
 import io.mobula.run.record.EarlierRecords;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -108,6 +109,7 @@ public final class StepRelay implements AutoCloseable {
     }
 
     /** The actor that keeps the lines until the step takes them. One call at a time. */
+    @Unlisted
     static final class RelayedLines {
         private final StringBuilder waiting = new StringBuilder();
         private @Nullable CompletableFuture<Optional<String>> taker;

@@ -6,7 +6,9 @@ import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.record.StoredRecord;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The header of a progress log, which each write replaces.
@@ -14,6 +16,7 @@ import java.util.Optional;
  * @param unsaved whether the run exists only for viewers, because it was started without {@code resume()}
  * @param writtenMillis the time of the write, by the writer's clock
  * @param job the driver of the job that has written the log; empty for an embedded program
+ * @param earlierJobs the last jobs that have executed the run before that one, the oldest first
  */
 @StoredRecord(94)
 public record ProgressHeader(
@@ -21,7 +24,23 @@ public record ProgressHeader(
         @Field(2) boolean unsaved,
         @Field(3) long writtenMillis,
         @Field(4) Headline headline,
-        @Field(5) Optional<String> job) {
+        @Field(5) Optional<String> job,
+        @Field(6) List<String> earlierJobs) {
+    private static final int MAX_EARLIER_JOBS = 20;
+
+    public ProgressHeader(
+            Edition edition, boolean unsaved, long writtenMillis, Headline headline, Optional<String> job) {
+        this(edition, unsaved, writtenMillis, headline, job, List.of());
+    }
+
+    /** The {@link #earlierJobs} for a job that takes the log over. */
+    public List<String> jobsBefore(Optional<String> next) {
+        List<String> all = Stream.concat(earlierJobs.stream(), job.stream())
+                .filter(one -> !next.equals(Optional.of(one)))
+                .toList();
+        return all.subList(Math.max(0, all.size() - MAX_EARLIER_JOBS), all.size());
+    }
+
     /**
      * Identifies the entries of a log. Within one edition, entries are only added.
      *

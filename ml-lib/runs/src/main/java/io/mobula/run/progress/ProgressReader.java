@@ -4,6 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ public final class ProgressReader<M extends ProgressModel<?>> {
     private ProgressHeader.@Nullable Edition edition;
     private long entriesRead;
     private Optional<String> job = Optional.empty();
+    private List<String> earlierJobs = List.of();
 
     public ProgressReader(String run, Supplier<M> empty) {
         this.stream = Streams.PROGRESS.of(run);
@@ -28,6 +30,11 @@ public final class ProgressReader<M extends ProgressModel<?>> {
         return job;
     }
 
+    /** The {@link ProgressHeader#earlierJobs} as of the last {@link #refresh}. */
+    public List<String> earlierJobs() {
+        return earlierJobs;
+    }
+
     /** Returns the model with all entries so far; empty if the run has no progress log. */
     public Optional<M> refresh(RecordJournal journal) {
         for (boolean first = true; ; first = false) {
@@ -35,6 +42,7 @@ public final class ProgressReader<M extends ProgressModel<?>> {
             if (log.isEmpty()) return Optional.empty();
             ProgressHeader header = ProgressHeader.of(log.get());
             job = header.job();
+            earlierJobs = header.earlierJobs();
             ProgressHeader.Edition present = header.edition();
             if (!present.equals(edition)) {
                 edition = present;

@@ -26,7 +26,7 @@ public sealed interface FleetEvent {
             return new RollbackAsked(deployment, version, BY_USER);
         }
 
-        boolean isByUser() {
+        public boolean isByUser() {
             return reason.equals(BY_USER);
         }
 

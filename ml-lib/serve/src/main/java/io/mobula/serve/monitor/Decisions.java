@@ -66,12 +66,16 @@ public final class Decisions {
     }
 
     /**
-     * Logs the end of a replica, and counts it as a fault if the replica was serving.
+     * Logs the end of a replica.
      *
      * @param fleet the state that still contains the replica
      */
-    public void noteEnd(FleetState fleet, ReplicaState replica, Throwable thrown) {
+    public void logEnd(FleetState fleet, ReplicaState replica, Throwable thrown) {
         LOG.warn("{}", ReplicaEnds.warning(fleet, replica, thrown));
+    }
+
+    /** Counts the end of a replica as a fault if the replica was serving. */
+    public void countEnd(FleetState fleet, ReplicaState replica, Throwable thrown) {
         if (replica.takesRequests() && ReplicaEnds.isNeeded(fleet, replica))
             addFault(fleet, replica.id(), ReplicaEnds.ended(replica.id(), thrown));
     }

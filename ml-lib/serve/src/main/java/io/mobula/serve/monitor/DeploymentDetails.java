@@ -1,6 +1,8 @@
 package io.mobula.serve.monitor;
 
+import io.mobula.api.spi.AddedField;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The routes and the history of a deployment. The history begins again when the controller restarts.
@@ -31,6 +33,30 @@ public record DeploymentDetails(
             long p90Nanos,
             long p99Nanos) {}
 
-    /** @param problem why the deploy has failed; empty if it has succeeded or is in progress */
-    public record Version(long number, String type, int replicas, long deployedMillis, String problem) {}
+    /**
+     * @param problem why the controller has given up the version; empty if it has not
+     * @param end empty while the version starts or serves, and after a later one has replaced it
+     */
+    public record Version(
+            long number,
+            String type,
+            int replicas,
+            long deployedMillis,
+            String problem,
+            @AddedField Optional<End> end) {
+        public Version(long number, String type, int replicas, long deployedMillis, String problem) {
+            this(number, type, replicas, deployedMillis, problem, Optional.empty());
+        }
+    }
+
+    /** The way in which a version was given up. */
+    public enum End {
+        /** Its replicas did not start. */
+        FAILED,
+        /** The controller has rolled it back, because too many requests failed. */
+        ROLLED_BACK_ON_ERRORS,
+        ROLLED_BACK_BY_USER,
+        /** A user has deployed another version, or removed the deployment, before this one served. */
+        WITHDRAWN
+    }
 }

@@ -1,6 +1,7 @@
 package io.mobula.serve.monitor;
 
 import io.mobula.serve.core.Histogram;
+import io.mobula.serve.monitor.DeploymentDetails.End;
 import io.mobula.serve.monitor.DeploymentDetails.Interval;
 import io.mobula.serve.monitor.DeploymentDetails.Version;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The traffic of one deployment in the last hour, and its last versions. Percentiles cover all its replicas. */
@@ -61,16 +63,12 @@ public final class DeploymentHistory {
         versions.add(version);
     }
 
-    /** Notes why the deploy of a version has failed. */
-    public void failed(long number, String problem) {
+    /** Notes that a version was given up. */
+    public void ended(long number, End end, String problem) {
         String text = problem.substring(0, Math.min(problem.length(), MOST_PROBLEM_CHARS));
-        // The number of a failed version is used again, so the search begins with the newest.
-        for (int i = versions.size() - 1; i >= 0; i--) {
-            Version old = versions.get(i);
-            if (old.number() != number) continue;
-            versions.set(i, new Version(number, old.type(), old.replicas(), old.deployedMillis(), text));
-            return;
-        }
+        versions.replaceAll(old -> old.number() == number
+                ? new Version(number, old.type(), old.replicas(), old.deployedMillis(), text, Optional.of(end))
+                : old);
     }
 
     public List<Interval> traffic() {
