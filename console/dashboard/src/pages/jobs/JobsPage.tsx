@@ -40,8 +40,8 @@ export function JobsPage() {
           },
         ]}
         empty={
-          <Empty title="No jobs" command="mobula submit app.jar">
-            This list has submitted jars, and the programs that have connected to the cluster.
+          <Empty title="No jobs" command="mobula submit app.py">
+            This list has submitted Python scripts and jars, and the programs that have connected to the cluster.
           </Empty>
         }
       />
