@@ -26,6 +26,11 @@ FLOWS = """
         items.append(os.getpid())
         return tuple(items)
 
+    RATE = 1
+
+    def rate():
+        return RATE
+
     def lock():
         return threading.Lock()
 
@@ -172,6 +177,11 @@ def test_tasks_get_variables_and_secrets(kit, flows):
     kit.configure(env={"STAGE": "test"}, secrets={"PASSWORD": "db"})
     run = kit.start(flows.call, "variables")
     assert (run.id, run.result()[0]) == ("call-1", ["test", "swordfish"])
+
+
+def test_tasks_get_the_globals_that_the_test_has_changed(kit, flows):
+    flows.RATE = 2
+    assert kit.start(flows.call, "rate").result()[0] == 2
 
 
 def test_mistakes_of_a_test_are_named(kit, flows):

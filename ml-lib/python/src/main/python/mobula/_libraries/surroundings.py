@@ -16,7 +16,7 @@ from mobula._remote.modules import of as modules_of
 from mobula._remote.received_settings import NONE, Settings
 from mobula._remote.stored_changes import StoredChange
 from mobula._settings import changes
-from mobula._settings.starter import is_setting
+from mobula._settings.variables import is_setting
 from mobula._snapshot import reader
 from mobula._snapshot.code_hash import whole_modules
 from mobula._snapshot.digest import digest

@@ -20,7 +20,7 @@ from mobula._remote.variable_guard import lacking
 from mobula._settings import changes, defaults
 from mobula._settings.outline import MISSING
 from mobula._settings.privacy import hides_nothing
-from mobula._settings.starter import travels
+from mobula._settings.variables import travels
 from mobula._snapshot.by_value import Pickler
 from mobula._snapshot.module_path import is_installed
 

@@ -4,7 +4,7 @@ import os
 from pathlib import Path
 
 from mobula._remote import variable_guard
-from mobula._settings.starter import travels
+from mobula._settings.variables import travels
 from mobula._worker import ignored
 
 

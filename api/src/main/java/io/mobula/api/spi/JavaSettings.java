@@ -18,7 +18,7 @@ public final class JavaSettings {
     /** The keys of {@link #defaults}. */
     public static final Set<String> DEFAULTS = Set.of(TIME_ZONE, LOCALE, FORMAT_LOCALE);
 
-    /** Python has this rule in {@code mobula._settings.starter}. */
+    /** Python has this rule in {@code mobula._settings.variables}. */
     private static final Pattern VARIABLE_OF_MACHINE = Pattern.compile(
             "PATH|CLASSPATH|HOME|USER|LOGNAME|SHELL|(OLD)?PWD|SHLVL|_|LANG|TZ(DIR)?|TMPDIR|DISPLAY|COLORTERM|WINDOWID|LINES"
                     + "|COLUMNS|PS1|STY|LS_COLORS|CUDA_(VISIBLE_DEVICES|DEVICE_ORDER)|HOSTNAME|(?i:(https?|no|all)_proxy)"
