@@ -40,7 +40,6 @@ final class Main {
             case "module" -> ModuleJars.buildOptional(checkout, words.getFirst());
             case "example" -> ModuleJars.buildExample(checkout, words.getFirst());
             case "licences" -> Licences.write(checkout, Path.of(words.getFirst()), List.of());
-            case "earlier-coordinates" -> EarlierCoordinates.install(checkout, Path.of(words.getFirst()));
             case "dashboard" -> new Dashboard(checkout).run(words);
             case "python-environment" -> PythonEnvironment.run(checkout, words);
             case "conda-programs" -> IO.println(CondaPrograms.install(words));

@@ -7,7 +7,6 @@ import java.util.Set;
 /** Something that slow tests need, and that takes long to provide. Without its property they skip themselves. */
 enum Need {
     RELEASE(Part.UPGRADE, "\"tests.release\""),
-    THIRD_RELEASE(Part.PIPELINES, "\"tests.release.third\""),
     NETWORK(Part.NETWORKS, "@OnRoutedNetwork"),
     NATIVE_LIBRARIES(Part.MODELS, "\"tests.models\"", "@NeedsPyTorch"),
     PYTHON_MODELS(Part.MODELS, "\"tests.python.models\"", "TestMlflow"),

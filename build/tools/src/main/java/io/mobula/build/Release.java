@@ -3,11 +3,9 @@ package io.mobula.build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /** An earlier release, built from the history of the repository, once for each user. */
 record Release(String commit) {
-    static final Release THIRD = new Release("f9ca2fbd");
     static final Release LAST = new Release("cddf164f1");
 
     String classPath(Checkout checkout) throws IOException {
@@ -23,10 +21,6 @@ record Release(String commit) {
         Folders.delete(folder());
         Command.of("tar", "-x", "-f", archive, "-C", Files.createDirectories(folder()))
                 .run();
-        for (String wrapper : List.of("mvnw", ".mvn")) { // The third release's mvnw needs an installed Maven.
-            Folders.delete(folder().resolve(wrapper));
-            Folders.copy(checkout.resolve(wrapper), folder().resolve(wrapper));
-        }
         Command.of(folder().resolve("bin/build-dist"))
                 .variable("MAVEN_OPTS", Maven.jvmOptions())
                 .run();

@@ -38,7 +38,6 @@ final class Supplies {
     private List<String> make(Need need) throws IOException {
         return switch (need) {
             case RELEASE -> List.of("-Dtests.release=" + Release.LAST.classPath(checkout));
-            case THIRD_RELEASE -> List.of("-Dtests.release.third=" + Release.THIRD.classPath(checkout));
             case NETWORK -> network();
             case NATIVE_LIBRARIES -> List.of("-Dtests.models=true");
             case PYTHON_MODELS -> pythonModels();

@@ -30,7 +30,7 @@ final class Verify {
               --all        Like --long, with all parts and the Pythons of --ci. Run it before a release.
               --part [NAME ...]
                            These parts of the slow tests. Without a name, the share that --ci would run.
-                             upgrade    clusters move to this build under load. It needs the history of this repository
+                             upgrade    the last release is upgraded to this build. It needs the history of this repository
                              runtime    killed nodes, TLS, and three control nodes
                              networks   long searches for races, and --network
                              libraries  killed sweeps, training runs and deployments

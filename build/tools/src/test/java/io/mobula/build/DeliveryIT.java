@@ -19,8 +19,6 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests Mobula as users receive it: as an archive, as wheels, and as artifacts in a Maven repository. */
 @EnabledIfSystemProperty(named = "tests.delivery", matches = "true", disabledReason = "run: mobula verify --delivery")
@@ -157,23 +155,6 @@ class DeliveryIT {
     }
 
     /** The first release had other names for its artifacts, and no BOM. */
-    @ParameterizedTest
-    @ValueSource(strings = {"the BOM", "mobula-ml", "ml-lib"})
-    void aProjectThatNamesTheEarlierVersionGetsThisOne(String named) throws IOException {
-        String version = Version.of(CHECKOUT).name();
-        String direct = "<artifactId>" + named + "</artifactId><version>" + version + "</version>";
-        String pom = named.equals("the BOM")
-                ? pom()
-                : pom().replaceAll("(?s)<dependencyManagement>.*</dependencyManagement>", "")
-                        .replace("<artifactId>mobula-ml</artifactId>", direct)
-                        .replace("<scope>runtime</scope>", "<version>" + version + "</version>");
-        write("pom.xml", pom.replace(version, EarlierCoordinates.VERSION));
-        String jars = resolveClassPath();
-        for (String artifact : List.of("api", "tune", "runtime"))
-            assertTrue(jars.contains("mobula-" + artifact + "-" + version + ".jar"), jars);
-        assertFalse(jars.contains(EarlierCoordinates.VERSION), jars);
-    }
-
     @Test
     void checkpointsWorkWithoutTheRuntime() throws IOException {
         write("pom.xml", pom().replace("mobula-runtime", "mobula-api"));

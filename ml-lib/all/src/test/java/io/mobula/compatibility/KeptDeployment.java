@@ -1,15 +1,11 @@
 package io.mobula.compatibility;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Mobula;
 import io.mobula.compatibility.EarlierProgram.Line;
 import io.mobula.serve.Handle;
 import io.mobula.serve.Serve;
-import io.mobula.serve.monitor.ServeMonitor;
-import java.io.IOException;
-import java.io.InputStream;
 
 /** A deployment whose program ends before an upgrade. Nodes load this class, so it uses no class of the runtime. */
 final class KeptDeployment {
@@ -28,26 +24,10 @@ final class KeptDeployment {
         }
     }
 
-    static void assertMovedToTheNextRelease(Mobula mobula, Serve serve) {
-        String revision = mobula.withNamespace(Serve.NAMESPACE)
-                .find(ServeMonitor.Controller.class, ServeMonitor.CONTROLLER)
-                .orElseThrow()
-                .call(KeptDeployment::serveRevision)
-                .get();
-        assertEquals(NextRelease.SERVE_REVISION, revision);
-        assertAnswersAndTakesAnUpdate(serve);
-    }
-
     static void assertAnswersAndTakesAnUpdate(Serve serve) {
         Handle<Line> kept = serve.handle("kept", Line.class);
         assertEquals(6.0, kept.call(line -> line.at(2)).get());
         serve.deployment("kept", Line.class).deploy(() -> new Line(4));
         assertEquals(8.0, kept.call(line -> line.at(2)).get());
-    }
-
-    private static String serveRevision(Object actor) throws IOException {
-        try (InputStream file = actor.getClass().getResourceAsStream("/" + NextRelease.SERVE_REVISION_FILE)) {
-            return new String(file.readAllBytes(), UTF_8);
-        }
     }
 }

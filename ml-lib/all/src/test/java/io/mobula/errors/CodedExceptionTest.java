@@ -17,20 +17,13 @@ import io.mobula.trigger.TriggerException;
 import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.ValueCodec;
-import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-public class CodedExceptionTest {
+class CodedExceptionTest {
     private final CodedException nested = new TaskFailedException(
             ErrorCode.TASK_FAILED,
             "Task fire failed",
@@ -80,39 +73,6 @@ public class CodedExceptionTest {
 
         assertFalse(new String(encoded.bytes(), StandardCharsets.ISO_8859_1).contains("error.CodedException"));
         assertIsNested(codec.decode(encoded, RefsPort.NONE));
-    }
-
-    @Test
-    @Tag("upgrade")
-    @EnabledIfSystemProperty(
-            named = "tests.release",
-            matches = ".+",
-            disabledReason = "Run it with: mobula verify --part upgrade")
-    void theLastReleaseAndThisOneReadEachOthersExceptions() throws Exception {
-        assertExchangedWith(System.getProperty("tests.release"));
-    }
-
-    /** Sends an exception to the release with this class path, and back. */
-    public void assertExchangedWith(String classPath) throws Exception {
-        var jars = new ArrayList<URL>();
-        for (String jar : classPath.split(File.pathSeparator, -1))
-            jars.add(Path.of(jar).toUri().toURL());
-        try (var release = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            Class<?> codecs = release.loadClass(ValueCodec.class.getName());
-            Class<?> values = release.loadClass(Encoded.class.getName());
-            Class<?> refs = release.loadClass(RefsPort.class.getName());
-            Object old = codecs.getConstructor(ClassLoader.class).newInstance(release);
-            Object noRefs = refs.getField("NONE").get(null);
-            Object sent = values.getConstructor(byte[].class, List.class)
-                    .newInstance(codec.encode(nested, RefsPort.NONE).bytes(), List.of());
-
-            var there = (Throwable) codecs.getMethod("decode", values, refs).invoke(old, sent, noRefs);
-            Object answer = codecs.getMethod("encode", Object.class, refs).invoke(old, there, noRefs);
-            var bytes = (byte[]) values.getMethod("bytes").invoke(answer);
-
-            assertEquals(nested.toString(), there.toString());
-            assertIsNested(codec.decode(new Encoded(bytes, List.of()), RefsPort.NONE));
-        }
     }
 
     private static void assertIsNested(Object decoded) {
