@@ -29,6 +29,10 @@
       <artifactId>mobula-serve</artifactId>
     </dependency>
     <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.mobula</groupId>
       <artifactId>mobula-runtime</artifactId>
       <scope>test</scope>

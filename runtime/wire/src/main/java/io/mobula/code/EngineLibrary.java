@@ -21,6 +21,10 @@ record EngineLibrary(List<String> jarPrefixes, String marker, OnClash onClash) {
                     "tools/jackson/databind/ObjectMapper.class",
                     new OnClash.UseNewer("tools.jackson.core/jackson-databind")),
             new EngineLibrary(
+                    List.of("jackson-dataformat-toml-"),
+                    "tools/jackson/dataformat/toml/TomlFactory.class",
+                    new OnClash.UseNewer("tools.jackson.dataformat/jackson-dataformat-toml")),
+            new EngineLibrary(
                     List.of("jackson-annotations-"),
                     "com/fasterxml/jackson/annotation/JsonProperty.class",
                     new OnClash.UseNewer("com.fasterxml.jackson.core/jackson-annotations")),

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A lock that uv has not written. A script turns it into pins, with which uv resolves the project's requirements.
@@ -25,21 +26,18 @@ record OtherLock(String name) {
     static final String STANDARD = "pylock.toml";
 
     private static final String SCRIPT = "/mobula/_snapshot/other_locks.py";
-    private static final Pattern PACKAGE = Pattern.compile("(?ms)^\\[\\[packages?]].*?(?=^\\[\\[packages?]]|\\z)");
-    private static final Pattern NAME = Pattern.compile("(?m)^name\\s*=\\s*[\"'](.*)[\"']");
+
+    /** The lines of one package in a standard lock. That lock is cut and not written anew, because its text is hashed. */
+    private static final Pattern PACKAGE = Pattern.compile("(?ms)^\\[\\[packages]].*?(?=^\\[\\[packages]]|\\z)");
 
     /** The files that the script has written. */
     record Lists(Path wanted, Path pins, String python) {}
 
-    /**
-     * @param declared the name of the file with the requirements; empty if the folder has none
-     * @param pyproject its text; empty if the folder has none
-     */
-    static Optional<OtherLock> find(Optional<String> declared, String pyproject, Predicate<String> exists) {
-        boolean isOfPoetry = pyproject.contains(Requirements.POETRY_TABLE) || exists.test(POETRY);
+    /** @param declared the name of the file with the requirements; empty if the folder has none */
+    static Optional<OtherLock> find(Optional<String> declared, Pyproject pyproject, Predicate<String> exists) {
         if (declared.equals(Optional.of(Requirements.PYPROJECT))) {
-            if (exists.test(Requirements.UV_LOCK) && Requirements.isProject(pyproject)) return Optional.empty();
-            if (isOfPoetry) return Optional.of(new OtherLock(POETRY));
+            if (exists.test(Requirements.UV_LOCK) && pyproject.isProject()) return Optional.empty();
+            if (pyproject.isOfPoetry() || exists.test(POETRY)) return Optional.of(new OtherLock(POETRY));
         }
         return exists.test(STANDARD) ? Optional.of(new OtherLock(STANDARD)) : Optional.empty();
     }
@@ -75,8 +73,9 @@ record OtherLock(String name) {
             words.addAll(List.of(wanted, "-c", lists.pins.toString(), "--python", python, "-o", Environment.LOCK));
             var _ = uv.run(folder, words.toArray(String[]::new));
             if (Files.exists(folder.resolve(name))) {
-                Set<String> missing = namesIn(Files.readString(result), entry -> !entry.contains("\nmarker = "));
-                missing.removeAll(namesIn(Files.readString(folder.resolve(name)), _ -> true));
+                Set<String> missing =
+                        namesIn(Environment.LOCK, Files.readString(result), entry -> !entry.has("marker"));
+                missing.removeAll(namesIn(name, Files.readString(folder.resolve(name)), _ -> true));
                 if (!missing.isEmpty())
                     throw uv.failure(name + " lacks " + String.join(", ", missing) + ". Update the lock");
             }
@@ -86,8 +85,10 @@ record OtherLock(String name) {
         Files.writeString(
                 result,
                 PACKAGE.matcher(Files.readString(folder.resolve(name)))
-                        .replaceAll(entry ->
-                                nameIn(entry.group()).equals("mobula") ? "" : Matcher.quoteReplacement(entry.group())));
+                        .replaceAll(
+                                entry -> namesIn(name, entry.group(), _ -> true).contains("mobula")
+                                        ? ""
+                                        : Matcher.quoteReplacement(entry.group())));
         String target = lists.pins.resolveSibling("packages").toString();
         var _ = uv.run(
                 folder,
@@ -108,20 +109,15 @@ record OtherLock(String name) {
      * @param packages as in {@link ProgramSetup#packages}
      */
     static boolean lacksWheelOfAny(String lock, List<String> packages) {
-        Set<String> sources = namesIn(lock, entry -> entry.contains("\nsdist = ") && !entry.contains("\nwheels = "));
+        Set<String> sources = namesIn(Environment.LOCK, lock, entry -> entry.has("sdist") && !entry.has("wheels"));
         return packages.stream().map(one -> normal(one.split("-", 2)[0])).anyMatch(sources::contains);
     }
 
-    private static Set<String> namesIn(String lock, Predicate<String> counts) {
+    private static Set<String> namesIn(String file, String lock, Predicate<JsonNode> counts) {
         var names = new TreeSet<String>();
-        for (Matcher entry = PACKAGE.matcher(lock); entry.find(); )
-            if (counts.test(entry.group())) names.add(nameIn(entry.group()));
+        for (JsonNode entry : Toml.read(file, lock).path(file.equals(POETRY) ? "package" : "packages"))
+            if (counts.test(entry)) names.add(normal(entry.path("name").asString("")));
         return names;
-    }
-
-    private static String nameIn(String entry) {
-        Matcher name = NAME.matcher(entry);
-        return name.find() ? normal(name.group(1)) : "";
     }
 
     static String normal(String name) {

@@ -1,7 +1,11 @@
 package io.mobula.python.project;
 
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Takes the package {@code mobula} and its parts out of requirements. Workers use the cluster's own copy, and in a package
@@ -9,14 +13,8 @@ import java.util.regex.Pattern;
  */
 final class OwnPackage {
     private static final String NAME = "(?i:mobula(?:[-_]part[-_][a-z]+)?)";
-    private static final String WITH_EXTRAS = NAME + " *(?:\\[[^]]*])? *";
     private static final Pattern LINE =
-            Pattern.compile("(?m)^[ \\t]*" + WITH_EXTRAS + "(?:(?=[=<>!~;#(\\\\])(?:.*\\\\\\R)*.*)?$");
-    private static final Pattern ITEM = Pattern.compile(
-            "(?m)(^#?\\s*|[\\[,]\\s*)([\"'])" + WITH_EXTRAS + "(?:[=<>!~;(].*?)?\\2[ \\t]*(?:,|(?=]|#|$))");
-    private static final Pattern SOURCE = Pattern.compile("(?m)^#?\\s*mobula\\s*=\\s*[{\\[]");
-    private static final Pattern LOCKED =
-            Pattern.compile("name = \"(" + NAME + ")\"\\Rversion = .*\\Rsource = \\{ registry");
+            Pattern.compile("(?m)^[ \\t]*" + NAME + " *(?:\\[[^]]*])? *(?:(?=[=<>!~;#(\\\\])(?:.*\\\\\\R)*.*)?$");
 
     private OwnPackage() {}
 
@@ -25,13 +23,45 @@ final class OwnPackage {
         return LINE.matcher(list).replaceAll("");
     }
 
-    /** A {@code pyproject.toml} or a script's header without it, unless {@code tool.uv.sources} gives its address. */
-    static String outOfToml(String toml) {
-        return SOURCE.matcher(toml).find() ? toml : ITEM.matcher(toml).replaceAll("$1");
+    /** A {@code pyproject.toml} or a script without it, unless {@code tool.uv.sources} gives its address. */
+    static String outOfToml(String name, String text) {
+        if (name.endsWith(".toml")) return outOfTables(name, text);
+        Matcher header = Requirements.HEADER.matcher(text);
+        if (!header.find()) return text;
+        String toml = header.group(1).replaceAll("(?m)^# ?", "");
+        String without = outOfTables("The header of " + name, toml);
+        return without.equals(toml)
+                ? text
+                : text.substring(0, header.start(1))
+                        + without.replaceAll("(?m)^", "# ")
+                        + text.substring(header.end(1));
+    }
+
+    private static String outOfTables(String name, String text) {
+        JsonNode toml = Toml.read(name, text);
+        if (toml.path("tool").path("uv").path("sources").has("mobula")) return text;
+        JsonNode without = toml.deepCopy();
+        removeBelow(without, "");
+        return without.equals(toml) ? text : Toml.write(without);
+    }
+
+    /** Lists of requirements have paths such as {@code dependency-groups.test} and {@code build-system.requires}. */
+    private static void removeBelow(JsonNode value, String path) {
+        if (value instanceof ArrayNode list && (path.contains("dependenc") || path.endsWith(".requires")))
+            list.removeIf(
+                    item -> item.isString() && LINE.matcher(item.asString()).matches());
+        for (Map.Entry<String, JsonNode> inner : value.properties())
+            removeBelow(inner.getValue(), path + "." + inner.getKey());
     }
 
     /** The names of those that a {@code uv.lock} takes from an index. */
-    static List<String> namesIn(String lock) {
-        return LOCKED.matcher(lock).results().map(found -> found.group(1)).toList();
+    static List<String> namesIn(String name, String lock) {
+        return Toml.read(name, lock)
+                .path("package")
+                .valueStream()
+                .filter(entry -> entry.path("source").has("registry"))
+                .map(entry -> entry.path("name").asString(""))
+                .filter(found -> found.matches(NAME))
+                .toList();
     }
 }

@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 record Requirements(String name, Optional<OtherLock> otherLock) {
     static final String PYPROJECT = "pyproject.toml";
     static final String UV_LOCK = "uv.lock";
-    static final String POETRY_TABLE = "[tool.poetry.dependencies]";
     private static final String LIST = "requirements.txt";
     private static final String VERSION = ".python-version";
 
@@ -32,16 +31,14 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
     static final List<String> FILES =
             List.of(PYPROJECT, LIST, VERSION, UV_LOCK, "uv.toml", OtherLock.POETRY, OtherLock.STANDARD);
 
-    private static final Pattern HEADER = Pattern.compile("(?m)^# /// script\\R(#.*\\R)*?# ///$");
-    private static final Pattern PROJECT_TABLE = Pattern.compile("(?m)^\\s*\\[project]");
-    private static final Pattern DEPENDENCIES = Pattern.compile("(?m)^\\s*dependencies\\s*=\\s*\\[\\s*[^]\\s]");
+    /** The header of a script. Its first group has the lines of TOML, which are comments of Python. */
+    static final Pattern HEADER = Pattern.compile("(?m)^# /// script\\R((?:#.*\\R)*?)# ///$");
+
     private static final Pattern INCLUDE =
             Pattern.compile("(?m)^\\s*(?:-r|-c|--requirement|--constraint)[\\s=]*([^\\s#]+)");
     private static final Pattern NEIGHBOURS_OF_LIST = Pattern.compile(
             "(?m)^\\s*(?:(?:-[rcef]|--requirement|--constraint"
                     + "|--editable|--find-links)[\\s=]*+(?![\\w+]+://|/)|\\.|[\\w.-]+/|[^#\\n]*@\\s*(?:\\.|file:(?!/)))");
-    private static final Pattern NEIGHBOURS_OF_PYPROJECT =
-            Pattern.compile("\\b(?:path|workspace|dynamic|find-links)\\s*=|\\[tool\\.uv\\.workspace]");
     private static final int MIN_MINOR_VERSION = 10;
 
     /** The version of Python, and the exact packages in the format of PEP 751. */
@@ -53,19 +50,21 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
 
     /** Empty if the project names no packages. */
     static Optional<Requirements> find(Path project, SortedMap<String, Archive.File> files) {
-        Optional<String> declared = declaringFile(project, files);
+        Pyproject pyproject = pyproject(files);
+        Optional<String> declared = declaringFile(project, pyproject, files);
         if (declared.filter(file -> file.endsWith(".py")).isPresent()) return declared.map(Requirements::new);
-        Optional<OtherLock> lock = OtherLock.find(declared, text(files, PYPROJECT), name -> files.containsKey(name));
+        Optional<OtherLock> lock = OtherLock.find(declared, pyproject, name -> files.containsKey(name));
         return declared.or(() -> lock.map(OtherLock::name)).map(file -> new Requirements(file, lock));
     }
 
-    static boolean isProject(String pyproject) {
-        return PROJECT_TABLE.matcher(pyproject).find();
+    private static Pyproject pyproject(SortedMap<String, Archive.File> files) {
+        return Pyproject.of(text(files, PYPROJECT));
     }
 
-    /** Whether uv can do without the {@link OtherLock}, as it did in earlier releases. */
+    /** Whether uv can do without the {@link OtherLock}. */
     boolean worksWithoutOtherLock(SortedMap<String, Archive.File> files) {
-        return otherLock.isPresent() && (!name.equals(PYPROJECT) || isProject(text(files, PYPROJECT)));
+        return otherLock.isPresent()
+                && (!name.equals(PYPROJECT) || pyproject(files).isProject());
     }
 
     /** Empty if the lock was all that named packages. */
@@ -73,14 +72,13 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
         return name.equals(OtherLock.STANDARD) ? Optional.empty() : Optional.of(new Requirements(name));
     }
 
-    private static Optional<String> declaringFile(Path project, SortedMap<String, Archive.File> files) {
-        String pyproject = text(files, PYPROJECT);
+    private static Optional<String> declaringFile(
+            Path project, Pyproject pyproject, SortedMap<String, Archive.File> files) {
         // Many projects have a pyproject.toml only for their name and their tools.
-        boolean decides =
-                files.containsKey(UV_LOCK) || DEPENDENCIES.matcher(pyproject).find();
-        if (isProject(pyproject) && (decides || !files.containsKey(LIST))) return Optional.of(PYPROJECT);
+        boolean decides = files.containsKey(UV_LOCK) || pyproject.hasDependencies();
+        if (pyproject.isProject() && (decides || !files.containsKey(LIST))) return Optional.of(PYPROJECT);
         if (files.containsKey(LIST)) return Optional.of(LIST);
-        if (pyproject.contains(POETRY_TABLE)) return Optional.of(PYPROJECT);
+        if (pyproject.isOfPoetry()) return Optional.of(PYPROJECT);
         var scripts = new TreeMap<String, String>();
         for (String name : files.keySet()) {
             if (!name.endsWith(".py") || name.contains("/")) continue;
@@ -104,10 +102,8 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
 
     /** The file that names packages in a folder which is not the project. */
     static Optional<Path> fileIn(Path folder) throws IOException {
-        Path pyproject = folder.resolve(PYPROJECT);
-        String text = Files.isRegularFile(pyproject) ? new String(Files.readAllBytes(pyproject), UTF_8) : "";
-        return isProject(text) && DEPENDENCIES.matcher(text).find()
-                ? Optional.of(pyproject)
+        return Pyproject.withPackagesIn(folder).hasDependencies()
+                ? Optional.of(folder.resolve(PYPROJECT))
                 : Optional.of(folder.resolve(LIST)).filter(Files::isRegularFile);
     }
 
@@ -123,16 +119,18 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
         for (String file : name.equals(LIST) ? List.of(LIST, VERSION, "uv.toml", OtherLock.STANDARD) : FILES)
             if (Files.isRegularFile(outer.resolveSibling(file)) && !files.containsKey(file))
                 added.put(file, new Archive.File(Files.readAllBytes(outer.resolveSibling(file)), false));
-        Pattern neighbours = name.equals(LIST) ? NEIGHBOURS_OF_LIST : NEIGHBOURS_OF_PYPROJECT;
+        Pyproject pyproject = pyproject(added);
         String obstacle;
         if (Uv.onPath("uv", variables).isEmpty()) obstacle = "uv is not on the PATH. Install it";
         else if (!added.containsKey(name)) obstacle = "the Python project has its own. Name the packages there";
-        else if (neighbours.matcher(text(added, name)).find())
+        else if (name.equals(LIST)
+                ? NEIGHBOURS_OF_LIST.matcher(text(added, LIST)).find()
+                : pyproject.needsNeighbours())
             obstacle = "it needs other files of its folder. Make that folder the Python project";
         else {
             files.putAll(added);
-            return Optional.of(new Requirements(
-                    name, OtherLock.find(Optional.of(name), text(added, PYPROJECT), added::containsKey)));
+            return Optional.of(
+                    new Requirements(name, OtherLock.find(Optional.of(name), pyproject, added::containsKey)));
         }
         notes.accept(
                 "The packages of the " + name + " above the Python project are not installed, because " + obstacle);
@@ -169,7 +167,7 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
         var rest = new TreeMap<>(files);
         for (String file : name.equals(LIST) ? lists(files) : List.of(name)) {
             String text = text(files, file);
-            String without = name.equals(LIST) ? OwnPackage.outOfList(text) : OwnPackage.outOfToml(text);
+            String without = name.equals(LIST) ? OwnPackage.outOfList(text) : OwnPackage.outOfToml(file, text);
             if (!without.equals(text)) rest.put(file, new Archive.File(without.getBytes(UTF_8), false));
         }
         return rest;
@@ -239,7 +237,7 @@ record Requirements(String name, Optional<OtherLock> otherLock) {
                 });
         if (isLocked(files)) {
             words.add("--locked");
-            for (String own : OwnPackage.namesIn(text(files, lockFile())))
+            for (String own : OwnPackage.namesIn(lockFile(), text(files, lockFile())))
                 words.addAll(List.of("--no-emit-package", own));
         }
         words.addAll(List.of("--python", python, "--no-header", "--format", "pylock.toml", "-o", Environment.LOCK));

@@ -40,16 +40,20 @@ public final class RequirementsCheck {
     }
 
     /**
-     * They are also met if the project names none, and without uv, which could not build another environment either.
+     * They are also met if the project names none, if its {@code pyproject.toml} cannot be read, and without uv. No other
+     * environment could be built then.
      *
      * @param folders from {@link #folders}
      */
     public static Result of(List<Path> folders, Optional<Path> script, String interpreter, InstalledPackages installed)
             throws IOException, InterruptedException {
-        Optional<Found> found = findIn(folders.getFirst());
-        if (found.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get()))
-            found = Optional.of(new Found(script.get(), Optional.empty()));
-        for (Path outer : folders.subList(1, folders.size())) if (found.isEmpty()) found = findIn(outer);
+        Optional<Found> found;
+        try {
+            found = find(folders, script);
+        } catch (PythonException unreadable) {
+            System.err.println("mobula: Workers get this program's packages. " + unreadable.getMessage());
+            return Result.MET;
+        }
         if (found.isEmpty()) return Result.MET;
         Path file = found.get().file;
         Optional<OtherLock> lock = found.get().otherLock;
@@ -107,13 +111,22 @@ public final class RequirementsCheck {
         return Uv.onPath("uv", System.getenv()).isPresent();
     }
 
+    private static Optional<Found> find(List<Path> folders, Optional<Path> script) throws IOException {
+        Optional<Found> found = findIn(folders.getFirst());
+        if (found.isEmpty() && script.isPresent() && Requirements.hasHeader(script.get()))
+            found = Optional.of(new Found(script.get(), Optional.empty()));
+        for (Path outer : folders.subList(1, folders.size())) if (found.isEmpty()) found = findIn(outer);
+        return found;
+    }
+
     private static Optional<Found> findIn(Path folder) throws IOException {
-        Path pyproject = folder.resolve(Requirements.PYPROJECT);
-        String text = Files.isRegularFile(pyproject) ? new String(Files.readAllBytes(pyproject), UTF_8) : "";
+        Pyproject pyproject = Pyproject.withPackagesIn(folder);
         Optional<Path> file = Requirements.fileIn(folder)
-                .or(() -> Optional.of(pyproject).filter(_ -> text.contains(Requirements.POETRY_TABLE)));
+                .or(() -> Optional.of(folder.resolve(Requirements.PYPROJECT)).filter(_ -> pyproject.isOfPoetry()));
         Optional<OtherLock> lock = OtherLock.find(
-                file.map(one -> folder.relativize(one).toString()), text, name -> Files.exists(folder.resolve(name)));
+                file.map(one -> folder.relativize(one).toString()),
+                pyproject,
+                name -> Files.exists(folder.resolve(name)));
         return file.or(() -> lock.map(one -> folder.resolve(one.name()))).map(one -> new Found(one, lock));
     }
 
@@ -131,7 +144,9 @@ public final class RequirementsCheck {
         }
         String text = new String(Files.readAllBytes(file), UTF_8);
         String ported = RAY.matcher(text).replaceAll("mobula");
-        String without = file.toString().endsWith(".txt") ? OwnPackage.outOfList(ported) : OwnPackage.outOfToml(ported);
+        String without = file.toString().endsWith(".txt")
+                ? OwnPackage.outOfList(ported)
+                : OwnPackage.outOfToml(file.toString(), ported);
         return without.equals(text) ? file : Files.writeString(scratch.resolve(file.getFileName()), without);
     }
 }

@@ -197,7 +197,7 @@ class PrivateIndexTest extends ProjectFolders {
         String lock = Stream.of("mobula", "mobula-extras", "mobula-part-java")
                 .map("[[package]]\nname = \"%s\"\nversion = \"1\"\nsource = { registry = \"wheels\" }\n"::formatted)
                 .collect(Collectors.joining());
-        assertEquals(List.of("mobula", "mobula-part-java"), OwnPackage.namesIn(lock));
+        assertEquals(List.of("mobula", "mobula-part-java"), OwnPackage.namesIn("uv.lock", lock));
     }
 
     @Test
@@ -205,6 +205,6 @@ class PrivateIndexTest extends ProjectFolders {
         String list = "mobula-extras\nmobulator==1\nmobula @ file:///wheels/mobula.whl\n";
         assertEquals(list, OwnPackage.outOfList(list));
         String toml = "name = \"mobula\"\ndependencies = [\"mobula-extras\", \"mobula @ file:///a.whl\"]";
-        assertEquals(toml, OwnPackage.outOfToml(toml));
+        assertEquals(toml, OwnPackage.outOfToml("pyproject.toml", toml));
     }
 }
