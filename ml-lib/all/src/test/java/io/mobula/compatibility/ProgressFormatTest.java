@@ -1,7 +1,6 @@
 package io.mobula.compatibility;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
@@ -14,7 +13,6 @@ import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressHeader;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.Series;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.train.progress.TimeShares;
@@ -59,13 +57,13 @@ class ProgressFormatTest {
 
     @Test
     void theEntriesOfSweepsAreTranslated() {
-        assertTranslates(
+        assertReads(
                 "010101730161010201016c01016f0201740170",
                 new SweepUpdate.Setup("s", "a", true, 2, List.of("l"), Map.of("o", "t"), "p"));
-        assertTranslates("010100000000000000", new SweepUpdate.Setup("", "", false, 0, List.of(), Map.of(), ""));
-        assertTranslates("010301015300020304010177", new SweepUpdate.Totals(Map.of("S", 2L), 3, 4, List.of("w")));
-        assertTranslates("01030101530000000000", new SweepUpdate.Totals(Map.of("S", 0L), 0, 0, List.of()));
-        assertTranslates("0104017401630173", new SweepUpdate.FirstFailure("t", "c", "s"));
+        assertReads("010100000000000000", new SweepUpdate.Setup("", "", false, 0, List.of(), Map.of(), ""));
+        assertReads("010301015300020304010177", new SweepUpdate.Totals(Map.of("S", 2L), 3, 4, List.of("w")));
+        assertReads("01030101530000000000", new SweepUpdate.Totals(Map.of("S", 0L), 0, 0, List.of()));
+        assertReads("0104017401630173", new SweepUpdate.FirstFailure("t", "c", "s"));
     }
 
     @Test
@@ -83,7 +81,7 @@ class ProgressFormatTest {
                 "c",
                 valuesOfEachKind(),
                 Map.of("b", 7L));
-        assertTranslates(
+        assertReads(
                 "01020201740153010380808080808080e83f0402016e016d86e497d012016305017700ffffffffffffffffff01017201"
                         + "80808080808080f03f01740202c3a901300000016502000101620007010161020080808080808080808001ac02808080"
                         + "80808080fc3f",
@@ -105,7 +103,7 @@ class ProgressFormatTest {
                 "c",
                 Map.of("a", 6L),
                 Map.of("b", 0.0));
-        assertTranslates(
+        assertReads(
                 "010202017401530203000401016e05016301016100060101620100010161010100",
                 new SweepUpdate.TrialChanged(zero, Map.of("a", point())));
         var none = new TrialRow(
@@ -121,46 +119,45 @@ class ProgressFormatTest {
                 "",
                 Map.of(),
                 Map.of());
-        assertTranslates(
+        assertReads(
                 "0102000000000080808080808080fc7f000000000000010000",
                 new SweepUpdate.TrialChanged(none, Map.of("", new Series())));
     }
 
     @Test
     void theEntriesOfTrainingRunsAreTranslated() {
-        assertTranslates("0101017402000170", new TrainUpdate.Setup("t", 2, Map.of(), "p"));
-        assertTranslates(
+        assertReads("0101017402000170", new TrainUpdate.Setup("t", 2, Map.of(), "p"));
+        assertReads(
                 "010101740205017700ffffffffffffffffff0101720180808080808080f03f01740202c3a901300000016502000170",
                 new TrainUpdate.Setup("t", 2, valuesOfEachKind(), "p"));
-        assertTranslates("010203", new TrainUpdate.Reserving(3));
-        assertTranslates("010200", new TrainUpdate.Reserving(0));
-        assertTranslates("0103030401016e", new TrainUpdate.Started(3, 4, List.of("n")));
-        assertTranslates("01040161010100", new TrainUpdate.Points("a", point()));
-        assertTranslates(
-                "01040161020080808080808080808001ac0280808080808080fc3f", new TrainUpdate.Points("a", curve()));
+        assertReads("010203", new TrainUpdate.Reserving(3));
+        assertReads("010200", new TrainUpdate.Reserving(0));
+        assertReads("0103030401016e", new TrainUpdate.Started(3, 4, List.of("n")));
+        assertReads("01040161010100", new TrainUpdate.Points("a", point()));
+        assertReads("01040161020080808080808080808001ac0280808080808080fc3f", new TrainUpdate.Points("a", curve()));
         var time = new TimeShares(5, 6, 7, 8);
-        assertTranslates(
+        assertReads(
                 "01050304010005060708", new TrainUpdate.Reached(3, 4, List.of(new TrainUpdate.Rank(Map.of(), time))));
         var idle = new TrainUpdate.Rank(Map.of(), new TimeShares(0, 0, 0, 0));
-        assertTranslates(
+        assertReads(
                 "01050304020101610180808080808080f03f050607080000000000",
                 new TrainUpdate.Reached(3, 4, List.of(new TrainUpdate.Rank(Map.of("a", 0.5), time), idle)));
-        assertTranslates("0106030405060170", new TrainUpdate.Committed(3, 4, 5, 6, "p"));
-        assertTranslates("01070301630173", new TrainUpdate.Failed(3, "c", "s"));
-        assertTranslates("01080172", new TrainUpdate.Resizing("r"));
+        assertReads("0106030405060170", new TrainUpdate.Committed(3, 4, 5, 6, "p"));
+        assertReads("01070301630173", new TrainUpdate.Failed(3, "c", "s"));
+        assertReads("01080172", new TrainUpdate.Resizing("r"));
     }
 
     @Test
     void theHeaderIsTranslatedWithAndWithoutAJob() {
         var edition = new ProgressHeader.Edition(2, 3);
-        assertTranslates(
+        assertReads(
                 "0102030104050600",
                 new ProgressHeader(edition, true, 4, new Headline(5, 6, Map.of()), Optional.empty()));
-        assertTranslates(
+        assertReads(
                 "0102030104050605017700ffffffffffffffffff0101720180808080808080f03f01740202c3a9013000000165020001"
                         + "6a",
                 new ProgressHeader(edition, true, 4, new Headline(5, 6, valuesOfEachKind()), Optional.of("j")));
-        assertTranslates(
+        assertReads(
                 "0100000000000000",
                 new ProgressHeader(
                         new ProgressHeader.Edition(0, 0), false, 0, new Headline(0, 0, Map.of()), Optional.empty()));
@@ -171,7 +168,6 @@ class ProgressFormatTest {
         byte[] earlier = EarlierBytes.of("01 63");
         byte[] later = EarlierBytes.of("02 60 9a06 00"); // the variant 99 of a TrainUpdate
         assertEquals(Optional.empty(), RecordCodec.readIfKnown(earlier, SweepUpdate.class));
-        assertArrayEquals(EarlierBytes.of("01 00"), EarlierRecords.get().toEarlier(later));
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
             String log = Streams.PROGRESS.of("train.t-1");

@@ -1,10 +1,10 @@
 package io.mobula.compatibility;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -13,9 +13,7 @@ import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.earlier.EarlierBytes;
 import io.mobula.run.log.RunData;
-import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.run.record.UnreadableRecord;
@@ -23,15 +21,12 @@ import io.mobula.train.saved.TrainEntry;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.state.HostSlot;
 import io.mobula.tune.state.SweepEntry;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,32 +40,19 @@ class RunDataFormatTest {
 
     @Test
     void slotsAreTranslated() {
-        assertTranslates("010301070101660801", new RunData.Checkpoint(3, VALUE));
-        assertTranslates("010001070101660801", new RunData.OneValue(VALUE));
-        assertTranslates("0103000000", new HostSlot(3));
+        assertReads("010301070101660801", new RunData.Checkpoint(3, VALUE));
+        assertReads("010001070101660801", new RunData.OneValue(VALUE));
+        assertReads("0103000000", new HostSlot(3));
     }
 
     @Test
     void theEntriesOfSweepsAreTranslated() {
-        assertTranslates("010101016101620701", new SweepEntry.Begun(Map.of("a", "b"), 7, true));
-        assertTranslates("0101000000", new SweepEntry.Begun(Map.of(), 0, false));
-        assertTranslates("01030107020001", configured(7, 0.0, Double.MIN_VALUE));
-        assertTranslates("010301010180808080808080fc7f", configured(1, Double.NaN));
-        assertTranslates("0103010000", configured(0));
-        assertTranslates("01040200ac02", new SweepEntry.Retried(List.of(0, 300)));
-    }
-
-    @Test
-    void aClusterWithEarlierNodesGetsTheEntriesOfSweepsWithoutFingerprints() {
-        var facts = StoredFingerprint.EMPTY.withValue("the data", 1);
-        Map.of(
-                        new SweepEntry.Begun(Map.of("a", "b"), 7, true, Optional.of(facts)),
-                        new SweepEntry.Begun(Map.of("a", "b"), 7, true),
-                        new SweepEntry.Progressed(Duration.ZERO, List.of(), Map.of(0, facts)),
-                        new SweepEntry.Progressed(Duration.ZERO, List.of()))
-                .forEach((full, earlier) -> assertEquals(
-                        earlier,
-                        RecordCodec.read(EarlierRecords.get().toEarlier(RecordCodec.bytes(full)), SweepEntry.class)));
+        assertReads("010101016101620701", new SweepEntry.Begun(Map.of("a", "b"), 7, true));
+        assertReads("0101000000", new SweepEntry.Begun(Map.of(), 0, false));
+        assertReads("01030107020001", configured(7, 0.0, Double.MIN_VALUE));
+        assertReads("010301010180808080808080fc7f", configured(1, Double.NaN));
+        assertReads("0103010000", configured(0));
+        assertReads("01040200ac02", new SweepEntry.Retried(List.of(0, 300)));
     }
 
     private static SweepEntry configured(int trial, Double... values) {
@@ -89,11 +71,11 @@ class RunDataFormatTest {
                 List.of(new SweepEntry.Report(-0.5, VALUE)));
         var empty = new SweepEntry.Change(
                 0, TrialStatus.WAITING, "", new SweepEntry.Counts(0, 0, 0, 0), Duration.ZERO, List.of(), List.of());
-        assertTranslates(
+        assertReads(
                 "01028ab4c4c32102010943414e43454c4c454401630203040580f882ad1601016e0180808080808080f0bf0101070101"
                         + "660801000757414954494e470000000000000000",
                 new SweepEntry.Progressed(Duration.ofSeconds(9, 10), List.of(full, empty)));
-        assertTranslates("0102090101044c4f53540163020304050601016e0101000000", changedTo(TrialStatus.LOST));
+        assertReads("0102090101044c4f53540163020304050601016e0101000000", changedTo(TrialStatus.LOST));
     }
 
     @ParameterizedTest
@@ -101,7 +83,7 @@ class RunDataFormatTest {
     void eachStatusWasWrittenByItsName(TrialStatus status) {
         String name = "%02x".formatted(status.name().length())
                 + HexFormat.of().formatHex(status.name().getBytes(UTF_8));
-        assertTranslates("0102090101" + name + "0163020304050601016e0101000000", changedTo(status));
+        assertReads("0102090101" + name + "0163020304050601016e0101000000", changedTo(status));
     }
 
     private static SweepEntry changedTo(TrialStatus status) {
@@ -113,12 +95,12 @@ class RunDataFormatTest {
     @Test
     void theEntriesOfTrainingRunsAreTranslated() {
         var emptyList = new Value(new SavedValue(EarlierBytes.of("019b00"), List.of()), false);
-        assertTranslates("0101020302016e016d", new TrainEntry.Started(2, 3, List.of("n", "m")));
-        assertTranslates("01020403019b000000", new TrainEntry.Reported(4, emptyList));
-        assertTranslates("01030503019b000000", new TrainEntry.Committed(5, emptyList));
-        assertTranslates("0104060163", new TrainEntry.AttemptFailed(6, "c"));
-        assertTranslates("01050703019b000000", new TrainEntry.Finished(7, emptyList));
-        assertTranslates("01060172", new TrainEntry.Resizing("r"));
+        assertReads("0101020302016e016d", new TrainEntry.Started(2, 3, List.of("n", "m")));
+        assertReads("01020403019b000000", new TrainEntry.Reported(4, emptyList));
+        assertReads("01030503019b000000", new TrainEntry.Committed(5, emptyList));
+        assertReads("0104060163", new TrainEntry.AttemptFailed(6, "c"));
+        assertReads("01050703019b000000", new TrainEntry.Finished(7, emptyList));
+        assertReads("01060172", new TrainEntry.Resizing("r"));
     }
 
     @Test
@@ -132,8 +114,8 @@ class RunDataFormatTest {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             var data = new RunData(RunStorage.of(mobula), "r");
             var entry = new SweepEntry.Retried(List.of(5));
-            byte[] earlier = EarlierRecords.get().toEarlier(write(data, entry));
-            assertArrayEquals(EarlierBytes.of("010004010401050000"), earlier);
+            var _ = write(data, entry);
+            byte[] earlier = EarlierBytes.of("010004010401050000");
 
             RecordJournal.of(data.storage()).commit(new Transaction().append(data.log(), earlier));
             assertEquals(List.of(entry, entry), entries(data));
@@ -141,30 +123,13 @@ class RunDataFormatTest {
     }
 
     @Test
-    void aLargeEntryHasTheEarlierFormatInItsFileOnACluster(@TempDir Path folder) {
+    void aLargeEntryIsReadFromItsFile(@TempDir Path folder) {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
-            var data = new RunData(withEarlierNodes(RunStorage.of(mobula)), "r");
+            var data = new RunData(RunStorage.of(mobula), "r");
             var entry = new SweepEntry.Begun(Map.of("a", "x".repeat(600_000)), 1, false);
-            // These bytes have the hash of the file.
-            assertArrayEquals(
-                    EarlierBytes.of(
-                            "0101a30100018500106a6176612e6c616e672e4f626a656374018501038b070000000000000000000000000000000001"
-                                    + "0000000000000000000000000000000000000000000000010000000000000000000000000000008b0085010281403032"
-                                    + "306137386531333762346132643139393030636230306664333634346431393061336563313531333736663264396261"
-                                    + "666462323237396337363533386208cf2709000000000001403032306137386531333762346132643139393030636230"
-                                    + "3066643336343464313930613365633135313337366632643962616664623232373963373635333862cfcf2400"),
-                    write(data, entry));
+            assertTrue(write(data, entry).length < 1_000);
             assertEquals(List.of(entry), entries(data));
         }
-    }
-
-    private static RunStorage withEarlierNodes(RunStorage storage) {
-        return (RunStorage) Proxy.newProxyInstance(
-                RunStorage.class.getClassLoader(),
-                new Class<?>[] {RunStorage.class},
-                (_, method, arguments) -> Set.of("hasProtocol", "isEmbedded").contains(method.getName())
-                        ? false
-                        : method.invoke(storage, arguments));
     }
 
     /** Returns the record as the journal has it. */

@@ -75,11 +75,7 @@ public final class Notifications {
 
     /** Throws like {@link #set} if a secret of the channel is missing or wrong. Changes nothing. */
     public void check(Notification notification) {
-        if (notification.rule().has(Notification.Event.RETRYING)
-                && !client.journal().writesSchemas())
-            throw new IllegalArgumentException(
-                    "Notification " + notification.name()
-                            + " cannot report retries while the cluster has nodes of an earlier release. Finish the upgrade first");
+
         Sender.checkSecrets(notification.rule().target(), client.storage().secrets());
     }
 

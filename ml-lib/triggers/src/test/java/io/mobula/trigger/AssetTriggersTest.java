@@ -1,23 +1,14 @@
 package io.mobula.trigger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Retry;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.run.RunClient;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.Located;
 import io.mobula.run.asset.VersionReport;
-import io.mobula.run.duty.Wake;
-import io.mobula.run.log.Streams;
-import io.mobula.run.record.RecordCodec;
-import io.mobula.run.refresh.RefreshRequest;
-import io.mobula.run.refresh.RefreshSource;
-import io.mobula.trigger.exec.BackfillRefresh;
-import io.mobula.trigger.exec.BackfillSource;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.AssetCheck;
 import io.mobula.workflow.AssetLocation;
@@ -31,7 +22,6 @@ import io.mobula.workflow.RefreshStatus;
 import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.Workflow;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -234,31 +224,6 @@ class AssetTriggersTest {
         assertEquals(0, backfills.preview(missing).runs());
 
         backfills.await(backfills.start(all), _ -> {});
-        assertEquals(List.of("02-26", "02-27", "02-28"), taken());
-    }
-
-    @Test
-    void aBackfillThatBeganAmongEarlierNodesIsStoredForThemAndContinues() throws InterruptedException {
-        RunClient mixed = rig.client(storage -> (RunStorage) Proxy.newProxyInstance(
-                RunStorage.class.getClassLoader(),
-                new Class<?>[] {RunStorage.class},
-                (_, method, arguments) ->
-                        method.getName().equals("hasProtocol") ? false : method.invoke(storage, arguments)));
-        var request = new RefreshRequest(List.of("daily"), RefreshRequest.Selection.ALL, Optional.empty(), 1);
-        String id = BackfillRefresh.of(mixed, "load", request).start();
-        assertEquals(
-                Wake.AT_ONCE,
-                RefreshSource.DUTY.workers().apply(mixed, "refresh-1").work());
-        assertEquals(
-                Wake.AT_ONCE, BackfillSource.DUTY.workers().apply(mixed, id).work());
-        for (Streams kind : List.of(Streams.BACKFILL, Streams.REFRESH, Streams.REFRESH_CLAIM, Streams.DUTY))
-            assertFalse(
-                    RecordCodec.hasSchema(
-                            mixed.journal().listAll(kind.of()).getFirst().header()),
-                    kind.name());
-
-        BackfillStatus status = Backfills.on(rig.program).await(id, _ -> {});
-        assertEquals(List.of(3, 3, 0), List.of(status.total(), status.succeeded(), status.leftOut()));
         assertEquals(List.of("02-26", "02-27", "02-28"), taken());
     }
 

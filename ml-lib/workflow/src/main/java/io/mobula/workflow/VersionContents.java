@@ -96,7 +96,7 @@ record VersionContents(
 
     Value saveFiles(Values values) {
         if (files.isEmpty()) return Value.NOTHING;
-        return values.save(values.bytesToSave(new SourceFiles(files, variables)), "the files of a workflow");
+        return values.save(RecordCodec.bytes(new SourceFiles(files, variables)), "the files of a workflow");
     }
 
     /** Identifies these contents of the workflow in every process. */

@@ -15,7 +15,6 @@ import io.mobula.api.spi.Transaction;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
-import io.mobula.run.log.Values;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.catalog.CacheFiles;
 import io.mobula.workflow.folder.Pruner;
@@ -140,11 +139,7 @@ class PruneTest {
         long madeMillis = Instant.now().minus(Duration.ofDays(3)).toEpochMilli();
         var result = new StepCache.Entry(Value.NOTHING, List.of());
         var entry = new SharedCache.Entry(files.id(), madeMillis, age.toMillis(), result, List.of());
-        new CacheFiles(store.keys())
-                .put(
-                        entry.key(),
-                        entry.toBytes(
-                                new Values(RunStorage.of(mobula), getClass().getClassLoader())));
+        new CacheFiles(store.keys()).put(entry.key(), entry.toBytes());
         return files;
     }
 

@@ -3,7 +3,6 @@ package io.mobula.workflow;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.workflow.VersionContents.SourceFiles;
 import java.util.HexFormat;
@@ -22,7 +21,6 @@ class VersionContentsTest {
         assertEquals(List.of("a.yaml", "e"), List.copyOf(files.byPath().keySet()));
         assertArrayEquals(new byte[] {1, 2}, files.byPath().get("a.yaml"));
         assertArrayEquals(new byte[0], files.byPath().get("e"));
-        assertArrayEquals(earlier, EarlierRecords.get().toEarlier(RecordCodec.bytes(files)));
     }
 
     @Test
@@ -36,7 +34,6 @@ class VersionContentsTest {
                 List.of("(vars.a)", "(vars.b).y"), List.copyOf(files.byPath().keySet()));
         assertEquals(Set.of("a"), files.variables().keySet());
         assertArrayEquals(new byte[] {'1'}, files.variables().get("a"));
-        assertArrayEquals(earlier, EarlierRecords.get().toEarlier(RecordCodec.bytes(files)));
     }
 
     @Test

@@ -204,8 +204,8 @@ public final class ClusterDriver implements AutoCloseable {
                         .session.mobula(),
                 Optional.of(attachment.driverGrace()));
         JobRuntime.of(session.mobula())
-                .setRunStorage((runtime, project) -> new ClusterRunStorage(
-                        runtime, project, code.manifest(), code::manifest, runs, ClusterDriver.class.getClassLoader()));
+                .setRunStorage((runtime, project) ->
+                        new ClusterRunStorage(runtime, project, code.manifest(), code::manifest, runs));
         JobRuntime.of(session.mobula()).setOutputWait(output::flush);
         var questions = new CapacityQuestions(
                 attachment::view,

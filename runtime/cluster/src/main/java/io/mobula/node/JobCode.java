@@ -173,7 +173,6 @@ final class JobCode implements NodeSessions.Code {
     @Override
     public RunStorage runStorage(JobRuntime runtime, ProjectName project) {
         Manifest code = lookup(runtime.job()).code();
-        return new ClusterRunStorage(
-                runtime, project, code, () -> loaders.withReplacements(code), runs, loader(runtime.job()));
+        return new ClusterRunStorage(runtime, project, code, () -> loaders.withReplacements(code), runs);
     }
 }

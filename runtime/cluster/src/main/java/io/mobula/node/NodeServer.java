@@ -4,7 +4,6 @@ import io.mobula.access.JournalRules;
 import io.mobula.access.Principal;
 import io.mobula.access.TokenCheck;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.RecordTranslator;
 import io.mobula.attach.client.ExecutorControl;
 import io.mobula.attach.message.AttachTiming;
 import io.mobula.attach.server.Admission;
@@ -31,7 +30,6 @@ import io.mobula.durable.NodeValues;
 import io.mobula.journal.JournalExports;
 import io.mobula.journal.JournalGuard;
 import io.mobula.journal.JournalServer;
-import io.mobula.journal.RecordView;
 import io.mobula.journal.StorageSpace;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -128,12 +126,7 @@ final class NodeServer implements AutoCloseable {
         Principal who = gate.principalOf(hello);
         ProcessId sender = hello.from().sender().orElseThrow();
         if (hello.purpose() instanceof Purpose.Journal)
-            journal.serve(
-                    channel,
-                    who.isMember() ? JournalGuard.NONE : new JournalRules(who),
-                    hello.versions().max() < RecordTranslator.UNTIL_PROTOCOL
-                            ? RecordView.ofEarlierRelease()
-                            : RecordView.STORED);
+            journal.serve(channel, who.isMember() ? JournalGuard.NONE : new JournalRules(who));
         else if (who.runsAnywhere()) peers.bulk().accepted(hello, channel);
         else peers.bulk().acceptedReader(sender, channel);
     }

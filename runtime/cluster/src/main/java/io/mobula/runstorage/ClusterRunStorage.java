@@ -25,8 +25,6 @@ import io.mobula.folders.EarlierOffers;
 import io.mobula.folders.FileStorage;
 import io.mobula.folders.SettingsCipher;
 import io.mobula.journal.ClusterJournal;
-import io.mobula.journal.RecordView;
-import io.mobula.journal.ViewedJournal;
 import io.mobula.process.LocalProcess;
 import io.mobula.secret.ProjectSecrets;
 import io.mobula.secret.SealedValues;
@@ -122,15 +120,9 @@ public final class ClusterRunStorage extends JobRunStorage {
     /**
      * @param code the class path that the job has shipped, which names its program
      * @param present the class path to save. After an upgrade it has the nodes' new libraries
-     * @param classes has the job's libraries, which may be of an earlier release
      */
     public ClusterRunStorage(
-            JobRuntime runtime,
-            ProjectName project,
-            Manifest code,
-            Supplier<Manifest> present,
-            Services services,
-            ClassLoader classes) {
+            JobRuntime runtime, ProjectName project, Manifest code, Supplier<Manifest> present, Services services) {
         var limited = new ProjectValues(services.store.durable(), services.journal, project);
         super(
                 runtime,
@@ -141,9 +133,7 @@ public final class ClusterRunStorage extends JobRunStorage {
         this.services = services;
         this.secrets = services.secrets.of(project);
         this.present = present;
-        this.journal = Engine.readsOnlyEarlierRecords(classes)
-                ? new ViewedJournal(services.journal, RecordView.ofEarlierRelease())
-                : services.journal;
+        this.journal = services.journal;
         this.shippedJars = filesOf(code);
         String hashes = code.entries().stream().map(Manifest.Entry::sha256).collect(Collectors.joining());
         this.program = nameOf(hashes);

@@ -40,7 +40,7 @@ public final class JournalServer implements AutoCloseable {
 
     private static final Result NOTHING = (_, _) -> {};
 
-    private record Client(MessageChannel connection, JournalGuard guard, RecordView view) {}
+    private record Client(MessageChannel connection, JournalGuard guard) {}
 
     /** A request that can be answered now. */
     private record Ready(Optional<JournalReplica> replica, Result result) {}
@@ -65,9 +65,9 @@ public final class JournalServer implements AutoCloseable {
     }
 
     /** Serves a client until its connection ends. */
-    public void serve(ByteChannel channel, JournalGuard guard, RecordView view) {
+    public void serve(ByteChannel channel, JournalGuard guard) {
         var connection = new MessageChannel(channel);
-        var client = new Client(connection, guard, view);
+        var client = new Client(connection, guard);
         connections.add(connection);
         try (connection) {
             while (!closed) handle(connection.receive(), client);
@@ -121,11 +121,11 @@ public final class JournalServer implements AutoCloseable {
             case Protocol.WRITE -> write(log, leading.orElseThrow(), Encoder.getBytes(in));
             case Protocol.WATCH ->
                 Watch.read(in).beginIn(leading.orElseThrow().store()).thenApply(_ -> new Ready(leading, NOTHING));
-            case Protocol.FIND -> read(log, in.getLong(), find(Encoder.getText(in), client.view));
+            case Protocol.FIND -> read(log, in.getLong(), find(Encoder.getText(in)));
             case Protocol.LIST -> read(log, in.getLong(), list(Encoder.getText(in), Encoder.getText(in), client));
             case Protocol.CHANGES ->
                 read(log, in.getLong(), changes(Encoder.getText(in), Encoder.getText(in), in.getLong(), client));
-            case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong(), client.view));
+            case Protocol.READ -> read(log, in.getLong(), records(Encoder.getText(in), in.getLong()));
             case Protocol.STORED -> read(log, in.getLong(), stored(log, Protocol.getProject(in)));
             case Protocol.ROOM ->
                 read(
@@ -186,35 +186,28 @@ public final class JournalServer implements AutoCloseable {
         return CompletableFuture.failedFuture(new IOException(NOT_LEADING));
     }
 
-    private static Result find(String name, RecordView view) {
+    private static Result find(String name) {
         return (store, out) -> Protocol.putStreams(
-                store.flatMap(open -> open.find(name))
-                        .map(view::of)
-                        .map(List::of)
-                        .orElse(List.of()),
-                out);
+                store.flatMap(open -> open.find(name)).map(List::of).orElse(List.of()), out);
     }
 
     private static Result list(String prefix, String after, Client client) {
         return (store, out) -> Protocol.putStreams(
-                store.map(open -> client.view.list(from -> open.list(prefix, from), after, client.guard::shows))
+                store.map(open -> ShownStreams.list(open, client.guard, prefix, after))
                         .orElse(List.of()),
                 out);
     }
 
     private static Result changes(String prefix, String after, long transaction, Client client) {
         return (store, out) -> Protocol.putChanges(
-                store.map(open -> client.view.of(open.changes(prefix, after, transaction), client.guard::shows))
+                store.map(open -> ShownStreams.of(open.changes(prefix, after, transaction), client.guard))
                         .orElseGet(() -> new Journal.Changes(List.of(), 0, Optional.empty(), Journal.ABSENT)),
                 out);
     }
 
-    private static Result records(String name, long from, RecordView view) {
-        return (store, out) -> out.putList(
-                store.isEmpty()
-                        ? List.<byte[]>of()
-                        : view.read(name, index -> store.get().read(name, index), from),
-                out::putBytes);
+    private static Result records(String name, long from) {
+        return (store, out) ->
+                out.putList(store.isEmpty() ? List.<byte[]>of() : store.get().read(name, from), out::putBytes);
     }
 
     private Result room(JournalLog log, ProjectName project, boolean isNewWork, List<SavedValue.File> files) {

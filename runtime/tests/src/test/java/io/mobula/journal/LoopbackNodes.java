@@ -32,7 +32,7 @@ public record LoopbackNodes(Map<String, JournalServer> servers) implements Journ
             client.socket().setTcpNoDelay(true);
             accepted.socket().setTcpNoDelay(true);
             JournalServer server = servers.get(node);
-            Thread.ofVirtual().start(() -> server.serve(accepted, JournalGuard.NONE, RecordView.STORED));
+            Thread.ofVirtual().start(() -> server.serve(accepted, JournalGuard.NONE));
             return client;
         }
     }

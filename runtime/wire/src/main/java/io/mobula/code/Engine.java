@@ -44,9 +44,6 @@ public final class Engine {
     /** Releases without this class speak protocol version 1. */
     private static final String SINCE_PROTOCOL_2 = "io/mobula/serve/Autoscaling.class";
 
-    /** Releases without this class store records without a schema. */
-    private static final String SINCE_SCHEMAS = "io/mobula/run/record/RecordCodec.class";
-
     /** The age of a job's libraries, compared with the node's. */
     enum Age {
         OLDER,
@@ -85,11 +82,6 @@ public final class Engine {
         return CodeEntry.firstWith(job, SERVING.marker)
                 .filter(entry -> entry.url(SINCE_PROTOCOL_2).isEmpty())
                 .isPresent();
-    }
-
-    /** Whether the loader has libraries that cannot read records with a schema (ADR 97). */
-    public static boolean readsOnlyEarlierRecords(ClassLoader classes) {
-        return classes.getResource(SINCE_SCHEMAS) == null && classes.getResource(RUNS.marker) != null;
     }
 
     static Age age(List<CodeEntry> job, List<CodeEntry> node) throws IOException {

@@ -1,6 +1,5 @@
 package io.mobula.controlapi.history;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.controlapi.history.HistoryOperations.Ends;
@@ -8,7 +7,6 @@ import io.mobula.controlapi.history.LoadHistory.Load;
 import io.mobula.journal.FolderJournal;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import java.nio.file.Path;
@@ -47,7 +45,6 @@ class HistoryTest {
                 List.of(new Load(Instant.ofEpochSecond(60), 1.5, 2), new Load(Instant.ofEpochSecond(120), 0, 0)));
         byte[] earlier = HexFormat.of().parseHex("01023c80808080808080fc3f02780000");
         assertEquals(hour, RecordCodec.read(earlier, LoadHistory.Hour.class));
-        assertArrayEquals(earlier, EarlierRecords.get().toEarlier(RecordCodec.bytes(hour)));
     }
 
     @Test

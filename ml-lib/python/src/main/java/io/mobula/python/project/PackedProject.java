@@ -8,8 +8,6 @@ import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.log.Digests;
-import io.mobula.run.record.EarlierRecords;
-import io.mobula.run.record.RecordCodec;
 import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.io.IOException;
@@ -342,21 +340,12 @@ public record PackedProject(String code, Environment environment, List<String> p
         return LargeFiles.of(folder);
     }
 
-    /**
-     * The form in which the definition of a workflow file holds a project. It is the format of the earlier releases,
-     * because the hash of the definition covers these bytes: other bytes would make a new version of each workflow.
-     */
+    /** The form in which the definition of a workflow file holds a project. */
     public byte[] toBytes() {
-        var stored = new StoredProject(code, environment.python(), environment.lock(), preload, archive.bytes());
-        return EarlierRecords.get().toEarlier(RecordCodec.bytes(stored));
+        return ProjectBytes.of(this);
     }
 
     public static PackedProject fromBytes(byte[] bytes) {
-        StoredProject stored = RecordCodec.read(bytes, StoredProject.class);
-        return new PackedProject(
-                stored.code(),
-                new Environment(stored.python(), stored.lock()),
-                stored.preload(),
-                new Archive(stored.code(), stored.archive()));
+        return ProjectBytes.read(bytes);
     }
 }

@@ -16,9 +16,7 @@ import java.util.Optional;
 public record Acceptance(AssetReader reader, ReadCheck files) {
     /** Returns the addresses that had a reason which could be accepted. */
     public List<String> accept(List<String> addresses) {
-        if (!reader.journal().writesSchemas())
-            throw new IllegalArgumentException(
-                    "Stale assets cannot be accepted while the cluster has nodes of an earlier release. Finish the upgrade first");
+
         var changes = new LinkedHashMap<StoredVersion, StoredVersion>();
         for (String address : addresses)
             reader.current(address)

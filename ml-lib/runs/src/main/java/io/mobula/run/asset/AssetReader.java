@@ -104,16 +104,7 @@ public final class AssetReader implements Staleness.Records {
     public void recordFindings() {
         seen.forEach((address, learned) -> recorded(address)
                 .filter(known -> !learned.equals(Optional.of(known)))
-                .ifPresent(known -> record(known, learned.orElseThrow())));
-    }
-
-    /** The format of earlier releases has no place for a flaw, and a refresh would then take the asset for fresh. */
-    private void record(StoredVersion known, StoredVersion learned) {
-        store.correct(known, learned);
-        if (learned.flaw().isPresent() && !store.journal().writesSchemas())
-            throw new IllegalArgumentException(
-                    "Asset " + AssetAddress.describe(known.address())
-                            + " cannot be made again for its files or by force while the cluster has nodes of an earlier release. Finish the upgrade first");
+                .ifPresent(known -> store.correct(known, learned.orElseThrow())));
     }
 
     public RecordJournal journal() {

@@ -4,7 +4,6 @@ import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.StepCache;
-import io.mobula.run.log.Values;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
@@ -56,9 +55,8 @@ public interface SharedCache {
                     key, madeMillis, ageMillis, new StepCache.Entry(result.value(), uses, result.reads()), versions);
         }
 
-        /** Release {@code f9ca2fbd} takes an entry in today's format for a miss, and its prunes keep the entry. */
-        public byte[] toBytes(Values values) {
-            byte[] record = values.bytesToSave(this);
+        public byte[] toBytes() {
+            byte[] record = RecordCodec.bytes(this);
             byte[] all = Arrays.copyOf(record, record.length + HASH_BYTES);
             System.arraycopy(Digests.sha256(record), 0, all, record.length, HASH_BYTES);
             return all;

@@ -29,8 +29,8 @@ final class AssetFormats {
     private static final Form PRODUCER = message(text(1), text(2), text(3), text(4), number(5), text(6));
     private static final Layout CHECK = Layout.of(text(1), number(2), number(3), text(4));
 
-    private static final Form REPORT = message(Layout.of(text(1), map(2, TEXT), list(3, message(CHECK)))
-            .disguised(HiddenMetadata::reveal, HiddenMetadata::hide));
+    private static final Form REPORT =
+            message(Layout.of(text(1), map(2, TEXT), list(3, message(CHECK))).disguised(HiddenMetadata::reveal));
 
     private static final Layout VERSION = Layout.of(
             text(1),
@@ -39,8 +39,8 @@ final class AssetFormats {
             list(4, MILLIS),
             list(5, PRODUCER),
             map(6, TEXT),
-            addedLater(list(7, PARTITION)),
-            addedLater(map(8, MAPPING)));
+            ifMore(list(7, PARTITION)),
+            ifMore(map(8, MAPPING)));
 
     static final Format VERSION_RECORD = positional(VERSION);
     static final Form RECIPE = message(text(1), text(2), list(3, message(PARTITION_SET)), map(4, MAPPING));
@@ -57,9 +57,4 @@ final class AssetFormats {
             47, Format.PLAIN_TEXT); // StoreUsers.JournalId
 
     private AssetFormats() {}
-
-    /** A part at the end of a record that the first releases did not have, and that later ones always wrote. */
-    static Layout addedLater(Layout part) {
-        return new Layout(part.fields(), ifMore(part).reader(), part.writer());
-    }
 }

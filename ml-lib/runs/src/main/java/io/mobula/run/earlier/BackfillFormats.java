@@ -9,7 +9,6 @@ import static io.mobula.run.earlier.Layout.list;
 import static io.mobula.run.earlier.Layout.number;
 import static io.mobula.run.earlier.Layout.oneOf;
 import static io.mobula.run.earlier.Layout.text;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.run.earlier.Layout.Variant;
 import java.time.LocalDate;
@@ -40,7 +39,7 @@ final class BackfillFormats {
 
     static final Format PLAN = positional(Layout.of(
                     text(1), text(2), field(ITEMS, ANY_ITEMS), number(4), number(5), number(6), ifMore(text(LAST_ZONE)))
-            .disguised(BackfillFormats::zoneIntoTimes, BackfillFormats::zoneToEnd));
+            .disguised(BackfillFormats::zoneIntoTimes));
 
     static final Format REFRESH = positional(
             text(1),
@@ -53,20 +52,14 @@ final class BackfillFormats {
             list(8, message(text(1), text(2), number(3))));
 
     /** A date was a text such as 2026-03-01. */
-    private static final Form DATE = new Form(
-            in -> {
-                LocalDate date = LocalDate.parse(in.text());
-                return new Fields()
-                        .add(1, date.getYear())
-                        .add(2, date.getMonthValue())
-                        .add(3, date.getDayOfMonth())
-                        .toBytes();
-            },
-            (value, out) -> {
-                Fields day = Fields.of(value);
-                LocalDate date = LocalDate.of((int) day.number(1), (int) day.number(2), (int) day.number(3));
-                out.withLength(date.toString().getBytes(UTF_8));
-            });
+    private static final Form DATE = in -> {
+        LocalDate date = LocalDate.parse(in.text());
+        return new Fields()
+                .add(1, date.getYear())
+                .add(2, date.getMonthValue())
+                .add(3, date.getDayOfMonth())
+                .toBytes();
+    };
 
     static final Format REFRESH_REQUEST = positional(
             list(1, TEXT), field(2, message(list(1, DATE), list(2, DATE), list(3, TEXT))), list(3, TEXT), number(4));
@@ -78,14 +71,6 @@ final class BackfillFormats {
         Fields times = plan.message(ITEMS).message(TIMES);
         times.add(TIMES_ZONE, plan.has(LAST_ZONE) ? plan.text(LAST_ZONE) : zoneOfSchedule(times));
         return plan.remove(LAST_ZONE).remove(ITEMS).add(ITEMS, new Fields().add(TIMES, times));
-    }
-
-    private static Fields zoneToEnd(Fields plan) {
-        plan.remove(LAST_ZONE); // a later field may get this number
-        if (!plan.message(ITEMS).has(TIMES)) return plan;
-        Fields times = plan.message(ITEMS).message(TIMES);
-        String zone = times.text(TIMES_ZONE);
-        return zone.equals(zoneOfSchedule(times)) ? plan : plan.add(LAST_ZONE, zone);
     }
 
     private static String zoneOfSchedule(Fields times) {

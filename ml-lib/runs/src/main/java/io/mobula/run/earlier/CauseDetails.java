@@ -1,9 +1,6 @@
 package io.mobula.run.earlier;
 
-import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,18 +41,6 @@ final class CauseDetails {
         return withDetails(cause, details).add(SLICE, slice);
     }
 
-    static Fields hideSlice(Fields cause) {
-        if (!cause.has(SLICE)) return cause;
-        Fields slice = cause.message(SLICE);
-        var lines = new ArrayList<String>();
-        for (Map.Entry<String, Integer> list : LISTS)
-            slice.texts(list.getValue()).forEach(name -> lines.add(list.getKey() + name));
-        if (slice.number(IS_MISSING_ONLY) != 0) lines.add(MISSING);
-        Map<String, String> details = details(cause);
-        details.put(SLICE_KEY, String.join("\n", lines));
-        return withDetails(cause, details);
-    }
-
     static Fields revealInterval(Fields cause) {
         Map<String, String> details = details(cause);
         String start = details.remove(START_KEY);
@@ -65,26 +50,12 @@ final class CauseDetails {
         return withDetails(cause, details);
     }
 
-    static Fields repeatInterval(Fields cause) {
-        if (!cause.has(INTERVAL)) return cause;
-        Map<String, String> details = details(cause);
-        details.put(START_KEY, textOf(cause.message(INTERVAL).message(1)));
-        details.put(END_KEY, textOf(cause.message(INTERVAL).message(2)));
-        return withDetails(cause, details);
-    }
-
     /** @param text for example {@code 2026-03-01T00:00+01:00[Europe/Berlin]} */
     private static Fields timeOf(String text) {
         ZonedDateTime time = ZonedDateTime.parse(text);
         return new Fields()
                 .add(1, new Fields().add(1, time.toEpochSecond()).add(2, time.getNano()))
                 .add(2, time.getZone().getId());
-    }
-
-    private static String textOf(Fields time) {
-        return Instant.ofEpochSecond(time.message(1).number(1), time.message(1).number(2))
-                .atZone(ZoneId.of(time.text(2)))
-                .toString();
     }
 
     private static Map<String, String> details(Fields cause) {

@@ -6,8 +6,6 @@ import static io.mobula.run.earlier.Layout.map;
 import static io.mobula.run.earlier.Layout.text;
 
 import java.time.Duration;
-import java.util.Locale;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,7 +25,7 @@ final class ClaimLayout {
     private static final Pattern SIZE = Pattern.compile("(\\d+) slots?|" + RATE + "([\\d.hms]+)");
 
     static final Layout CLAIM =
-            Layout.of(text(1), list(2, TEXT), map(FACTS, TEXT)).disguised(ClaimLayout::fromFacts, ClaimLayout::asFacts);
+            Layout.of(text(1), list(2, TEXT), map(FACTS, TEXT)).disguised(ClaimLayout::fromFacts);
 
     private ClaimLayout() {}
 
@@ -52,23 +50,5 @@ final class ClaimLayout {
         return new Fields()
                 .add(1, Integer.MAX_VALUE)
                 .add(2, new Fields().add(1, interval.toSeconds()).add(2, interval.toNanosPart()));
-    }
-
-    private static Fields asFacts(Fields claim) {
-        var facts = new TreeMap<String, String>();
-        for (Fields pool : claim.messages(POOLS))
-            facts.merge(pool.text(1), words(pool.message(2)), (one, other) -> one + " and " + other);
-        Fields deployed = claim.message(DEPLOYED);
-        if (claim.has(DEPLOYED)) facts.put(HASH, deployed.text(1));
-        if (deployed.has(2)) facts.put(VERSION, Long.toString(deployed.number(2)));
-        facts.forEach((key, text) -> claim.add(FACTS, new Fields().add(1, key).add(2, text)));
-        return claim;
-    }
-
-    private static String words(Fields size) {
-        Duration interval =
-                Duration.ofSeconds(size.message(2).number(1), size.message(2).number(2));
-        if (interval.isZero()) return size.number(1) + (size.number(1) == 1 ? " slot" : " slots");
-        return RATE + interval.toString().substring(2).toLowerCase(Locale.ROOT);
     }
 }

@@ -1,6 +1,5 @@
 package io.mobula.run.earlier;
 
-import static io.mobula.run.earlier.AssetFormats.addedLater;
 import static io.mobula.run.earlier.EventLayout.ARTIFACT;
 import static io.mobula.run.earlier.Form.NUMBER;
 import static io.mobula.run.earlier.Form.TEXT;
@@ -15,10 +14,8 @@ import static io.mobula.run.earlier.Layout.text;
 import static io.mobula.run.earlier.ValueForms.VALUE;
 import static java.util.Map.entry;
 
-import io.mobula.api.spi.PrintableText;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The earlier formats of registered workflows, pools, the cache and settings. */
 final class DefinitionFormats {
@@ -29,49 +26,41 @@ final class DefinitionFormats {
             message(number(1), number(2), text(3), field(4, AssetFormats.METADATA), list(5, TEXT));
 
     /** A step and an asset with a tab between them, or with two tabs for a place. */
-    private static final Form CODE_KEY = new Form(
-            in -> {
-                String[] parts = in.text().split("\t", 3);
-                return new Fields()
-                        .add(1, parts[0])
-                        .add(2, parts[parts.length - 1])
-                        .add(3, parts.length == 3 ? 1 : 0)
-                        .toBytes();
-            },
-            (value, out) -> {
-                Fields key = Fields.of(value);
-                String text = key.text(1) + (key.number(3) != 0 ? "\t\t" : "\t") + key.text(2);
-                out.withLength(text.getBytes(StandardCharsets.UTF_8));
-            });
+    private static final Form CODE_KEY = in -> {
+        String[] parts = in.text().split("\t", 3);
+        return new Fields()
+                .add(1, parts[0])
+                .add(2, parts[parts.length - 1])
+                .add(3, parts.length == 3 ? 1 : 0)
+                .toBytes();
+    };
 
-    private static final Format REGISTRATION = positional(Layout.of(
-                    text(1),
-                    text(2),
-                    number(3),
-                    text(4),
-                    text(5),
-                    ifMore(
-                            list(6, message(field(1, CODE_KEY), text(2))),
-                            ifMore(text(ZONE), ifMore(field(VERSION, VERSION_FORM)))))
-            .disguised(registration -> registration, DefinitionFormats::withoutDefaultZone));
+    private static final Format REGISTRATION = positional(
+            text(1),
+            text(2),
+            number(3),
+            text(4),
+            text(5),
+            ifMore(
+                    list(6, message(field(1, CODE_KEY), text(2))),
+                    ifMore(text(ZONE), ifMore(field(VERSION, VERSION_FORM)))));
 
     private static final Form POOL_SIZE = message(number(1), field(2, message(number(1), number(2))));
 
     private static final Format POOL_SHARES =
-            positional(list(1, TEXT), map(2, NUMBER), addedLater(Layout.of(map(3, NUMBER), list(4, POOL_SIZE))));
+            positional(list(1, TEXT), map(2, NUMBER), ifMore(map(3, NUMBER), list(4, POOL_SIZE)));
 
-    private static final Form CACHE_ENTRY = message(field(1, VALUE), addedLater(list(2, ARTIFACT)));
+    private static final Form CACHE_ENTRY = message(field(1, VALUE), ifMore(list(2, ARTIFACT)));
 
     /** The version of an asset in a shared entry was a whole record, with its length before it. */
-    private static final Form ASSET_VERSION = new Form(
-            in -> AssetFormats.VERSION_RECORD.reader().apply(in.withLength()).toBytes(),
-            (value, out) -> out.withLength(AssetFormats.VERSION_RECORD.writer().apply(Fields.of(value))));
+    private static final Form ASSET_VERSION =
+            in -> AssetFormats.VERSION_RECORD.read(in.withLength()).toBytes();
 
     private static final Format SHARED_ENTRY =
             positional(text(1), number(2), number(3), field(4, CACHE_ENTRY), list(5, ASSET_VERSION));
 
-    private static final Format CAUSE = positional(Layout.of(text(1), text(2), list(3, TEXT), map(4, TEXT))
-            .disguised(CauseDetails::revealSlice, CauseDetails::hideSlice));
+    private static final Format CAUSE =
+            positional(Layout.of(text(1), text(2), list(3, TEXT), map(4, TEXT)).disguised(CauseDetails::revealSlice));
 
     static final Map<Integer, Format> ALL = Map.ofEntries(
             entry(20, REGISTRATION),
@@ -85,17 +74,11 @@ final class DefinitionFormats {
             entry(28, positional(number(1), number(2))), // DeciderStarts
             entry(29, Format.PLAIN_TEXT), // HostEntry
             entry(30, CAUSE),
-            entry(31, new Format(DefinitionFormats::factsFromLines, DefinitionFormats::factsAsLines)),
+            entry(31, DefinitionFormats::factsFromLines),
             entry(32, positional(list(1, VALUE))), // Values.Gathered
             entry(33, SHARED_ENTRY));
 
     private DefinitionFormats() {}
-
-    private static Fields withoutDefaultZone(Fields registration) {
-        return !registration.has(VERSION) && registration.text(ZONE).equals("Z")
-                ? registration.remove(ZONE)
-                : registration;
-    }
 
     /** A fingerprint was a text with one line for each fact, and tabs between its fields. */
     private static Fields factsFromLines(byte[] text) {
@@ -112,17 +95,5 @@ final class DefinitionFormats {
                             .add(4, parts[3]));
         });
         return fingerprint;
-    }
-
-    private static byte[] factsAsLines(Fields fingerprint) {
-        return fingerprint.messages(1).stream()
-                .map(fact -> String.join(
-                        "\t",
-                        fact.text(1),
-                        PrintableText.of(fact.text(2)),
-                        fact.number(3) != 0 ? "code" : "graph",
-                        fact.text(4)))
-                .collect(Collectors.joining("\n"))
-                .getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -14,9 +14,7 @@ import static io.mobula.run.earlier.ValueForms.VALUE;
 
 import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
-import io.mobula.run.record.WireWriter;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /**
  * The earlier layout of a run's events. They followed each other until the record ended, each as its path, its kind and
@@ -56,12 +54,9 @@ final class EventLayout {
             Layout.of(map(2, DOUBLE_BITS), number(USAGE_CPU), number(4)), // Usage
             number(2)); // AttemptLimit
 
-    static final Layout EVENTS = new Layout(
-            List.of(1),
-            (in, record) -> {
-                while (in.hasMore()) record.add(1, readWithTime(in));
-            },
-            (record, out) -> record.messages(1).forEach(event -> writeWithTime(event, out)));
+    static final Layout EVENTS = (in, record) -> {
+        while (in.hasMore()) record.add(1, readWithTime(in));
+    };
 
     private EventLayout() {}
 
@@ -79,30 +74,7 @@ final class EventLayout {
         int kind = in.smallVarint();
         if (kind < 1 || kind > KINDS.size()) throw new UnreadableRecord("it has an event of the unknown kind " + kind);
         Fields event = KINDS.get(kind - 1).read(in).add(PATH, path);
-        if (kind == BEGAN) changeStep(event, step -> StepDetails.reveal(path, step));
+        if (kind == BEGAN) event.change(BEGAN_STEP, step -> StepDetails.reveal(path, step));
         return new Fields().add(kind, event);
-    }
-
-    /** Leaves out kinds of event that are newer, as a reader with a schema would. */
-    private static void writeWithTime(Fields event, WireWriter out) {
-        Fields printed = event.message(PRINTED);
-        if (printed.has(PRINTED_AT))
-            write(
-                    USAGE,
-                    new Fields().add(PATH, printed.text(PATH) + TIME_MARK).add(USAGE_CPU, printed.number(PRINTED_AT)),
-                    out);
-        for (int kind = 1; kind <= KINDS.size(); kind++) if (event.has(kind)) write(kind, event.message(kind), out);
-    }
-
-    private static void write(int kind, Fields event, WireWriter out) {
-        if (kind == BEGAN) changeStep(event, StepDetails::disguise);
-        text(PATH).write(event, out);
-        out.varint(kind);
-        KINDS.get(kind - 1).write(event, out);
-    }
-
-    private static void changeStep(Fields began, UnaryOperator<Fields> change) {
-        Fields step = change.apply(began.message(BEGAN_STEP));
-        began.remove(BEGAN_STEP).add(BEGAN_STEP, step);
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +43,6 @@ final class Fields {
 
     static byte[] bytesOf(@Nullable Object value) {
         return value == null ? new byte[0] : (byte[]) value;
-    }
-
-    static long numberOf(@Nullable Object value) {
-        return value == null ? 0 : (Long) value;
     }
 
     @CanIgnoreReturnValue
@@ -81,6 +78,13 @@ final class Fields {
         return this;
     }
 
+    /** Replaces each nested message of the field. */
+    @CanIgnoreReturnValue
+    Fields change(int field, UnaryOperator<Fields> how) {
+        if (has(field)) all(field).replaceAll(message -> how.apply(of(message)).toBytes());
+        return this;
+    }
+
     boolean has(int field) {
         return values.containsKey(field);
     }
@@ -95,7 +99,7 @@ final class Fields {
     }
 
     long number(int field) {
-        return numberOf(value(field));
+        return value(field) instanceof Long number ? number : 0;
     }
 
     String text(int field) {

@@ -1,12 +1,9 @@
 package io.mobula.run.earlier;
 
 import io.mobula.run.record.UnreadableRecord;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** The facts of a version's report that were stored as texts among its metadata, under keys that begin with a tab. */
 final class HiddenMetadata {
@@ -26,9 +23,6 @@ final class HiddenMetadata {
 
     /** The name of an asset followed it. */
     private static final String PLACE_KEY = "\tplace ";
-
-    /** It repeated the columns of a preview that has all of them. */
-    private static final String SCHEMA_KEY = "\tcolumns";
 
     private static final List<String> PLACE_KINDS = List.of("ENTRY", "STORE", "ROOT");
     private static final int FILE_STATE_FIELDS = 5;
@@ -51,29 +45,6 @@ final class HiddenMetadata {
                 }
             }
         });
-        return report;
-    }
-
-    static Fields hide(Fields report) {
-        for (Fields location : report.messages(LOCATION)) {
-            put(report, PATH_KEY, location.text(1));
-            put(report, READING_KEY, location.text(2) + "\n" + location.text(3));
-            put(report, CONTENTS_KEY, location.text(4));
-        }
-        for (Fields preview : report.messages(PREVIEW)) hidePreview(preview, report);
-        for (Fields state : report.messages(FILE_STATE))
-            put(
-                    report,
-                    FILE_STATE_KEY,
-                    IntStream.rangeClosed(1, FILE_STATE_FIELDS)
-                            .mapToObj(state::text)
-                            .collect(Collectors.joining("\t")));
-        for (Fields entry : report.messages(PLACES)) {
-            Fields place = entry.message(2);
-            String kind = PLACE_KINDS.get((int) place.number(1));
-            put(report, PLACE_KEY + entry.text(1), kind + " " + place.text(3) + " " + place.text(2));
-        }
-        if (report.number(BEGUN_EARLY) != 0) put(report, BEGUN_EARLY_KEY, "");
         return report;
     }
 
@@ -113,23 +84,6 @@ final class HiddenMetadata {
             preview.add(4, row);
         }
         return preview;
-    }
-
-    private static void hidePreview(Fields preview, Fields report) {
-        List<Fields> columns = preview.messages(1);
-        var lines = new ArrayList<List<String>>();
-        lines.add(List.of(Long.toString(preview.number(2)), Long.toString(preview.number(3))));
-        lines.add(columns.stream().map(column -> column.text(1)).toList());
-        lines.add(columns.stream().map(column -> column.text(2)).toList());
-        preview.messages(4).forEach(row -> lines.add(row.texts(1)));
-        put(
-                report,
-                PREVIEW_KEY,
-                lines.stream().map(line -> String.join("\t", line) + "\n").collect(Collectors.joining()));
-        String schema = columns.stream()
-                .map(column -> column.text(1) + "\t" + column.text(2))
-                .collect(Collectors.joining("\n"));
-        if (columns.size() == preview.number(2) && !schema.contains("…")) put(report, SCHEMA_KEY, schema);
     }
 
     /** The last part may contain the separator. */

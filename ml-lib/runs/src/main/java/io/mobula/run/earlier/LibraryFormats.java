@@ -14,30 +14,21 @@ import static io.mobula.run.earlier.Layout.text;
 import static io.mobula.run.earlier.ProgressFormats.NANOS;
 import static io.mobula.run.earlier.ValueForms.FILE;
 import static io.mobula.run.earlier.ValueForms.VALUE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.run.earlier.Layout.Variant;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.UnreadableRecord;
 import io.mobula.run.record.WireReader;
-import io.mobula.run.record.WireWriter;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** The earlier formats of sweeps, training runs, Python projects and the control API. */
+/** The earlier formats of sweeps, training runs and the control API. */
 final class LibraryFormats {
     /** A number that was always zero, and has no field today. */
-    private static final Layout ZERO = new Layout(List.of(), (in, _) -> in.varint(), (_, out) -> out.varint(0));
+    private static final Layout ZERO = (in, _) -> in.varint();
 
-    /** A stored record within another. It is read as it is, because only its reader knows its kind. */
-    private static final Form NESTED_RECORD = new Form(
-            WireReader::withLength,
-            (record, out) -> out.withLength(EarlierRecords.get().toEarlier(Fields.bytesOf(record))));
-
-    /** Both variants were written as a value, and the inline one as a value without files. */
+    /** Both variants were written as a value, and the inline one as a value without files. It holds a whole record. */
     private static final Format ENVELOPE = positional(oneOf(
-            new Variant(0, 1, message(field(1, NESTED_RECORD), ZERO, ZERO)),
+            new Variant(0, 1, message(text(1), ZERO, ZERO)),
             new Variant(1, 2, message(field(1, message(text(1), list(2, FILE))), ZERO))));
 
     /** The constants of {@code TrialStatus} in their order. They were written by name. */
@@ -47,7 +38,7 @@ final class LibraryFormats {
 
     private static final Form TRIAL_CHANGE = message(
             number(1),
-            field(2, new Form(LibraryFormats::readStatus, LibraryFormats::writeStatus)),
+            field(2, LibraryFormats::readStatus),
             text(3),
             field(4, message(number(1), number(2), number(3), number(4))),
             field(5, NANOS),
@@ -84,8 +75,7 @@ final class LibraryFormats {
             Map.entry(96, ProgressFormats.TRAIN_UPDATE),
             Map.entry(97, SWEEP_ENTRY),
             Map.entry(98, TRAIN_ENTRY),
-            Map.entry(99, positional(list(1, LOAD))), // LoadHistory.Hour
-            Map.entry(100, positional(text(1), text(2), list(3, TEXT), list(4, TEXT), text(5)))); // StoredProject
+            Map.entry(99, positional(list(1, LOAD)))); // LoadHistory.Hour
 
     private LibraryFormats() {}
 
@@ -93,11 +83,5 @@ final class LibraryFormats {
         String name = in.text();
         if (!TRIAL_STATUSES.contains(name)) throw new UnreadableRecord("it has the unknown status " + name);
         return TRIAL_STATUSES.indexOf(name);
-    }
-
-    private static void writeStatus(@Nullable Object status, WireWriter out) {
-        long number = Fields.numberOf(status);
-        if (number >= TRIAL_STATUSES.size()) throw new UnreadableRecord("it has a status that earlier releases lack");
-        out.withLength(TRIAL_STATUSES.get((int) number).getBytes(UTF_8));
     }
 }

@@ -23,19 +23,10 @@ final class NotificationFormats {
     private static final int SECRET_URL = 2;
 
     /** The address of a webhook was a text, and then a flag that said whether this was the name of a secret. */
-    private static final Form ADDRESS = new Form(
-            in -> {
-                Fields text = text(1).read(in);
-                return new Fields()
-                        .add(in.varint() == 0 ? URL : SECRET_URL, text)
-                        .toBytes();
-            },
-            (value, out) -> {
-                Fields address = Fields.of(value);
-                boolean isSecret = address.has(SECRET_URL);
-                text(1).write(address.message(isSecret ? SECRET_URL : URL), out);
-                out.varint(isSecret ? 1 : 0);
-            });
+    private static final Form ADDRESS = in -> {
+        Fields text = text(1).read(in);
+        return new Fields().add(in.varint() == 0 ? URL : SECRET_URL, text).toBytes();
+    };
 
     private static final Form MAIL = message(
             field(1, message(text(1), number(2), number(3))),
@@ -55,17 +46,8 @@ final class NotificationFormats {
     private static final Form OUTBOX = message(number(1), number(2), number(3), number(4), list(5, SENDING));
     private static final Form DELIVERY = message(text(1), field(2, MILLIS), text(3), number(4), number(5), text(6));
 
-    /** Earlier releases know four events, and could list no rules if one had a further event. */
-    private static final int EARLIER_EVENTS = 4;
-
-    private static final Layout EVENTS = list(3, NUMBER).disguised(earlier -> earlier, today -> {
-        var known = new Fields();
-        for (Object event : today.all(3)) if (Fields.numberOf(event) < EARLIER_EVENTS) known.addValue(3, event);
-        return known;
-    });
-
     static final Format RULE = positional(
-            field(1, message(text(1), list(2, TEXT), EVENTS, list(4, SECONDS), field(5, TARGET))),
+            field(1, message(text(1), list(2, TEXT), list(3, NUMBER), list(4, SECONDS), field(5, TARGET))),
             field(2, message(number(1), field(2, OUTBOX), list(3, TEXT), list(4, DELIVERY))));
 
     static final Format NOTICE = positional(
@@ -82,9 +64,7 @@ final class NotificationFormats {
             field(2, message(number(1), number(2), number(3), list(4, TEXT), list(5, TEXT))));
 
     /** An {@code int} that was written without its sign. */
-    private static final Form UNSIGNED = new Form(
-            in -> (long) (int) in.varint(),
-            (value, out) -> out.varint(Integer.toUnsignedLong((int) Fields.numberOf(value))));
+    private static final Form UNSIGNED = in -> (long) (int) in.varint();
 
     static final Format LINEAGE_MARK = positional(number(1), field(2, UNSIGNED), number(3), number(4), number(5));
 

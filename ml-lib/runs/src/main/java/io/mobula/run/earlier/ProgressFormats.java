@@ -17,24 +17,15 @@ import io.mobula.run.earlier.Layout.Variant;
 import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** The earlier formats of the progress logs of sweeps and training runs. */
 final class ProgressFormats {
     /** Nanoseconds, for a {@code Duration}. */
-    static final Form NANOS = new Form(
-            in -> {
-                Duration span = Duration.ofNanos(in.varint());
-                return new Fields()
-                        .add(1, span.getSeconds())
-                        .add(2, span.getNano())
-                        .toBytes();
-            },
-            (value, out) -> {
-                Fields span = Fields.of(value);
-                out.varint(Duration.ofSeconds(span.number(1), span.number(2)).toNanos());
-            });
+    static final Form NANOS = in -> {
+        Duration span = Duration.ofNanos(in.varint());
+        return new Fields().add(1, span.getSeconds()).add(2, span.getNano()).toBytes();
+    };
 
     private static final int WHOLE = 0;
     private static final int STEPS = 1;
@@ -45,15 +36,10 @@ final class ProgressFormats {
             message(oneOf(new Variant(WHOLE, 1, NUMBER), new Variant(1, 2, DOUBLE_BITS), new Variant(2, 3, TEXT)));
 
     /** A count was written as a plain value that is a whole number. */
-    private static final Form COUNT =
-            new Form(in -> Fields.of(PLAIN_VALUE.read(in)).number(1), (count, out) -> {
-                out.varint(WHOLE);
-                NUMBER.write(count, out);
-            });
+    private static final Form COUNT = in -> Fields.of(PLAIN_VALUE.read(in)).number(1);
 
     /** The number of points, and then the step and the value of each. */
-    private static final Form SERIES =
-            message(new Layout(List.of(STEPS, VALUES), ProgressFormats::readPoints, ProgressFormats::writePoints));
+    private static final Form SERIES = message(ProgressFormats::readPoints);
 
     private static final Form TRIAL_ROW = message(Layout.of(
                     number(1),
@@ -68,7 +54,7 @@ final class ProgressFormats {
                     text(10),
                     map(11, PLAIN_VALUE),
                     map(12, PLAIN_VALUE))
-            .disguised(ProgressFormats::withoutNaN, ProgressFormats::withNaN));
+            .disguised(ProgressFormats::withoutNaN));
 
     private static final Form RANK =
             message(map(1, PLAIN_VALUE), field(2, message(number(1), number(2), number(3), number(4))));
@@ -105,15 +91,11 @@ final class ProgressFormats {
     private static Format knownOrSkipped(Variant... variants) {
         Format known = positional(oneOf(variants));
         Format onlyMark = positional(number(1));
-        return new Format(
-                bytes -> {
-                    long mark = onlyMark.reader().apply(bytes).number(1);
-                    boolean isKnown = Stream.of(variants).anyMatch(variant -> variant.mark() == mark);
-                    return isKnown ? known.reader().apply(bytes) : new Fields();
-                },
-                fields -> Stream.of(variants).anyMatch(variant -> fields.has(variant.field()))
-                        ? known.writer().apply(fields)
-                        : onlyMark.writer().apply(new Fields()));
+        return bytes -> {
+            long mark = onlyMark.read(bytes).number(1);
+            boolean isKnown = Stream.of(variants).anyMatch(variant -> variant.mark() == mark);
+            return isKnown ? known.read(bytes) : new Fields();
+        };
     }
 
     private static void readPoints(WireReader in, Fields series) {
@@ -126,22 +108,8 @@ final class ProgressFormats {
         series.addValue(STEPS, steps.toBytes()).addValue(VALUES, values.toBytes());
     }
 
-    private static void writePoints(Fields series, WireWriter out) {
-        byte[] packedValues = Fields.bytesOf(series.value(VALUES));
-        var steps = new WireReader(Fields.bytesOf(series.value(STEPS)));
-        out.varint(packedValues.length / Double.BYTES);
-        for (var values = new WireReader(packedValues); values.hasMore(); ) {
-            out.varint(steps.varint());
-            out.varint(values.eightBytes());
-        }
-    }
-
     /** A trial without a value had NaN in its place. */
     private static Fields withoutNaN(Fields row) {
         return row.value(TRIAL_VALUE) instanceof Double value && value.isNaN() ? row.remove(TRIAL_VALUE) : row;
-    }
-
-    private static Fields withNaN(Fields row) {
-        return row.has(TRIAL_VALUE) ? row : row.addValue(TRIAL_VALUE, Double.NaN);
     }
 }

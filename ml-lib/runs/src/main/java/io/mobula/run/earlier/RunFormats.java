@@ -61,7 +61,7 @@ final class RunFormats {
                     new Variant(7, 7, message(map(1, NUMBER))), // SkipPause
                     new Variant(8, 8, message(list(1, TEXT), number(2), text(3), number(4))), // Mark
                     new Variant(9, 9, message(text(1), text(2)))) // CopiedFrom
-            .disguised(RunFormats::joinStarts, RunFormats::splitStarts));
+            .disguised(RunFormats::joinStarts));
 
     static final Map<Integer, Format> ALL = Map.of(
             1, SUMMARY,
@@ -81,10 +81,5 @@ final class RunFormats {
         Fields start = command.message(command.has(START) ? START : JSON_START);
         if (start.message(START_TRACE).text(1).isEmpty()) start.remove(START_TRACE);
         return new Fields().add(START, start);
-    }
-
-    private static Fields splitStarts(Fields command) {
-        Fields start = command.message(START);
-        return start.text(START_INPUT_TYPE).isEmpty() ? command : new Fields().add(JSON_START, start);
     }
 }

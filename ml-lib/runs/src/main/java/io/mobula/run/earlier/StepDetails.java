@@ -1,13 +1,10 @@
 package io.mobula.run.earlier;
 
 import io.mobula.run.record.UnreadableRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The facts that earlier releases kept in a step's detail: arguments, marks, tickets, versions of assets and ends. */
 final class StepDetails {
@@ -54,31 +51,11 @@ final class StepDetails {
         };
     }
 
-    /** Gives today's step the detail in which an earlier release looks for its facts. */
-    static Fields disguise(Fields step) {
-        String detail = step.text(DETAIL);
-        if (step.has(TICKET)) detail = ticketText(step.message(TICKET));
-        if (step.has(ASSET_VERSIONS))
-            detail = step.messages(ASSET_VERSIONS).stream()
-                    .map(asset -> asset.text(1) + "\t" + asset.text(2))
-                    .collect(Collectors.joining("\n"));
-        if (step.has(MARK)) {
-            String start = MARKS.get((int) step.number(MARK));
-            if (!detail.startsWith(start)) detail = start + detail;
-        }
-        if (step.has(ARGUMENTS)) detail += BEFORE_ARGUMENTS + argumentsText(step.message(ARGUMENTS));
-        return step.remove(DETAIL).add(DETAIL, detail);
-    }
-
     /** The detail of a sleep or a time limit was the number of its end. */
     static Fields revealEnd(Fields step) {
         String detail = step.text(DETAIL);
         if (!step.has(END_MILLIS) && !detail.isEmpty()) step.add(END_MILLIS, Long.parseLong(detail));
         return step.remove(DETAIL);
-    }
-
-    static Fields repeatEnd(Fields step) {
-        return step.has(END_MILLIS) ? step.remove(DETAIL).add(DETAIL, Long.toString(step.number(END_MILLIS))) : step;
     }
 
     /** The arguments were digests in base 36 between commas: that of the recipe, that of the order, and one for each value. */
@@ -91,14 +68,6 @@ final class StepDetails {
         for (int i = 0; i < digests.length; i++)
             arguments.add(Math.min(i + 1, 3), Long.parseUnsignedLong(digests[i], Character.MAX_RADIX));
         return step.remove(DETAIL).add(DETAIL, detail.substring(0, end)).add(ARGUMENTS, arguments);
-    }
-
-    private static String argumentsText(Fields arguments) {
-        var text = new StringJoiner(",");
-        for (long digest : List.of(arguments.number(1), arguments.number(2)))
-            text.add(Long.toUnsignedString(digest, Character.MAX_RADIX));
-        for (Object digest : arguments.all(3)) text.add(Long.toUnsignedString((Long) digest, Character.MAX_RADIX));
-        return text.toString();
     }
 
     private static Fields revealMark(Fields step) {
@@ -126,15 +95,5 @@ final class StepDetails {
                 .add(2, PRIORITIES.indexOf(Objects.requireNonNullElse(parts.group(2), "normal")))
                 .add(3, Objects.requireNonNullElse(parts.group(4), ""))
                 .add(4, parts.group(3) == null ? 0 : 1);
-    }
-
-    private static String ticketText(Fields ticket) {
-        String priority = PRIORITIES.get((int) ticket.number(2));
-        String key = ticket.text(3);
-        boolean isForKey = ticket.number(4) != 0;
-        var notes = new ArrayList<String>(2);
-        if (!priority.equals("normal")) notes.add(priority + " priority");
-        if (isForKey || !key.isEmpty()) notes.add((isForKey ? "limit of key " : "key ") + key);
-        return ticket.text(1) + (notes.isEmpty() ? "" : " [" + String.join(", ", notes) + "]");
     }
 }

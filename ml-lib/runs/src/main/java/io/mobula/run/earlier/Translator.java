@@ -4,7 +4,6 @@ import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.UnreadableRecord;
-import io.mobula.run.record.WireReader;
 import io.mobula.run.record.WireWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +24,8 @@ public final class Translator implements EarlierRecords {
         var out = new WireWriter();
         out.varint(RecordCodec.FORMAT);
         out.varint(kind);
-        format.reader().apply(earlier).write(out);
+        format.read(earlier).write(out);
         return out.toBytes();
-    }
-
-    @Override
-    public byte[] toEarlier(byte[] current) {
-        if (!RecordCodec.hasSchema(current)) return current;
-        var in = new WireReader(current);
-        var _ = in.varint();
-        Format format = formatOf(in.smallVarint());
-        return format == null ? current : format.writer().apply(Fields.read(in));
     }
 
     @Override
@@ -44,22 +34,9 @@ public final class Translator implements EarlierRecords {
         return (switch (fact) {
                     case INTERVAL_AMONG_DETAILS -> CauseDetails.revealInterval(fields);
                     case END_AS_DETAIL -> StepDetails.revealEnd(fields);
-                    case MARKS_AMONG_TYPES -> ValueForms.flagsFromTypes(fields);
+
                     case EXIT_IN_MESSAGE -> ExitSentence.reveal(fields);
                     case VARIABLES_AMONG_FILES -> VariablePaths.reveal(fields);
-                })
-                .toBytes();
-    }
-
-    @Override
-    public byte[] repeat(MovedFact fact, byte[] message) {
-        Fields fields = Fields.of(message);
-        return (switch (fact) {
-                    case INTERVAL_AMONG_DETAILS -> CauseDetails.repeatInterval(fields);
-                    case END_AS_DETAIL -> StepDetails.repeatEnd(fields);
-                    case MARKS_AMONG_TYPES -> ValueForms.flagsAsTypes(fields);
-                    case EXIT_IN_MESSAGE, VARIABLES_AMONG_FILES ->
-                        fields; // people see these forms, so the record has them
                 })
                 .toBytes();
     }

@@ -14,7 +14,6 @@ import static io.mobula.run.earlier.Layout.text;
 import static io.mobula.run.earlier.ValueForms.VALUE;
 
 import io.mobula.run.earlier.Layout.Variant;
-import java.util.List;
 
 /** The earlier formats of triggers and of their waiting causes. */
 final class TriggerFormats {
@@ -61,7 +60,7 @@ final class TriggerFormats {
 
     static final Format TRIGGER =
             positional(Layout.of(field(TRIGGER_DEFINITION, DEFINITION), field(TRIGGER_STATE, STATE))
-                    .disguised(TriggerFormats::positionFromNumber, TriggerFormats::positionAsNumber));
+                    .disguised(TriggerFormats::positionFromNumber));
 
     private static final int PENDING = 1;
     private static final int SAVED = 2;
@@ -71,19 +70,11 @@ final class TriggerFormats {
     private static final Layout SAVED_VALUE = field(1, VALUE);
 
     /** A cause that was saved as a value had an empty key, and then that value. */
-    static final Format WAITING_CAUSE = positional(new Layout(
-            List.of(PENDING, SAVED),
-            (in, waiting) -> {
-                String key = in.text();
-                if (key.isEmpty()) waiting.add(SAVED, SAVED_VALUE.read(in));
-                else waiting.add(PENDING, AFTER_KEY.read(in).add(KEY, key));
-            },
-            (waiting, out) -> {
-                Fields pending = waiting.message(PENDING);
-                text(KEY).write(pending, out);
-                if (waiting.has(SAVED)) SAVED_VALUE.write(waiting.message(SAVED), out);
-                else AFTER_KEY.write(pending, out);
-            }));
+    static final Format WAITING_CAUSE = positional((in, waiting) -> {
+        String key = in.text();
+        if (key.isEmpty()) waiting.add(SAVED, SAVED_VALUE.read(in));
+        else waiting.add(PENDING, AFTER_KEY.read(in).add(KEY, key));
+    });
 
     private TriggerFormats() {}
 
@@ -97,13 +88,5 @@ final class TriggerFormats {
         else position.add(source.has(RUN_ENDS) ? FEED_CURSOR : HANDLED_MILLIS, number);
         return trigger.remove(TRIGGER_STATE)
                 .add(TRIGGER_STATE, state.remove(POSITION).add(POSITION, position));
-    }
-
-    private static Fields positionAsNumber(Fields trigger) {
-        Fields state = trigger.message(TRIGGER_STATE);
-        Fields position = state.message(POSITION);
-        long number = position.number(position.has(FEED_CURSOR) ? FEED_CURSOR : HANDLED_MILLIS);
-        return trigger.remove(TRIGGER_STATE)
-                .add(TRIGGER_STATE, state.remove(POSITION).add(POSITION, number));
     }
 }

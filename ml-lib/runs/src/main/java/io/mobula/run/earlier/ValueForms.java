@@ -33,14 +33,14 @@ final class ValueForms {
             "process_was_drained",
             9);
 
-    private static final Form THROWN = message(Layout.of(list(TYPES, TEXT), text(2), field(3, VALUE))
-            .disguised(ValueForms::flagsFromTypes, ValueForms::flagsAsTypes));
+    private static final Form THROWN =
+            message(Layout.of(list(TYPES, TEXT), text(2), field(3, VALUE)).disguised(ValueForms::flagsFromTypes));
 
     static final Form FAILURE = message(text(1), number(2), text(3), field(4, THROWN));
 
     private ValueForms() {}
 
-    static Fields flagsFromTypes(Fields thrown) {
+    private static Fields flagsFromTypes(Fields thrown) {
         List<String> types = thrown.texts(TYPES);
         thrown.remove(TYPES);
         for (String type : types) {
@@ -50,14 +50,5 @@ final class ValueForms {
             else thrown.add(RETRY_AFTER_MILLIS, Long.parseLong(type.substring(RETRY_AFTER.length())));
         }
         return thrown;
-    }
-
-    static Fields flagsAsTypes(Fields thrown) {
-        FLAGS.forEach((type, flag) -> {
-            if (thrown.number(flag) != 0) thrown.add(TYPES, type);
-        });
-        return thrown.has(RETRY_AFTER_MILLIS)
-                ? thrown.add(TYPES, RETRY_AFTER + thrown.number(RETRY_AFTER_MILLIS))
-                : thrown;
     }
 }

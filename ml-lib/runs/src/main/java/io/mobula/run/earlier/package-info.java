@@ -4,7 +4,7 @@
  * Nothing imports this package: {@link io.mobula.run.record.EarlierRecords} finds it as a service (ADR 97).
  *
  * <p>Each format is described once, as a {@link io.mobula.run.earlier.Layout} that maps its positions to the numbers of
- * today's fields. That description both reads and writes it. No class of a record is used here, so this package stays
+ * today's fields. No class of a record is used here, so this package stays
  * as it is when records gain fields. {@code docs/records.proto} has the names that belong to the numbers.
  */
 @NullMarked

@@ -25,9 +25,8 @@ public record PoolStore(RunStorage storage, String program, long token) {
      * A pool's shares as they were read from the journal.
      *
      * @param living the shares without those of programs that have ended
-     * @param keepsLimits false while the cluster has nodes of an earlier release, whose format has no limits
      */
-    record Stored(Header<PoolShares> header, PoolShares living, boolean keepsLimits) {
+    record Stored(Header<PoolShares> header, PoolShares living) {
         PoolShares written() {
             return header.value().orElse(PoolShares.UNUSED);
         }
@@ -82,7 +81,7 @@ public record PoolStore(RunStorage storage, String program, long token) {
         PoolShares living = written;
         for (String other : written.programs())
             if (hasEnded(other)) living = living.dequeued(other).withSlots(other, 0);
-        return new Stored(header, living, journal().writesSchemas());
+        return new Stored(header, living);
     }
 
     /** On a cluster, a program without the stream of a decider has no live run (STEP-7). */

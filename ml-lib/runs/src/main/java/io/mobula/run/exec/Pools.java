@@ -235,7 +235,7 @@ public final class Pools {
         pool.hasTurn = false;
         pool.startedInTurn = false;
         shares = shares.withSlots(program, pool.holders.size());
-        if (stored.keepsLimits()) shares = shares.withLimit(program, pool.holders.lowestLimit());
+        shares = shares.withLimit(program, pool.holders.lowestLimit());
         if (isFirst || pool.waiters.isEmpty()) shares = shares.dequeued(program);
         if (!pool.waiters.isEmpty())
             shares = shares.enqueued(program, pool.waiters.first().place().priority());

@@ -69,7 +69,7 @@ record SharedResults(Scope scope, TaskPlaces places) {
                             + "' is neither in the catalog nor a snapshot, so others cannot verify its data");
             }
             long now = scope.run.now();
-            byte[] entry = new SharedCache.Entry(key, now, age.toMillis(), result, versions).toBytes(scope.values());
+            byte[] entry = new SharedCache.Entry(key, now, age.toMillis(), result, versions).toBytes();
             if (entry.length > SharedCache.MAX_BYTES) return Optional.of("it has too many artifacts");
             cache.get().put(key, entry);
             return Optional.empty();

@@ -35,9 +35,8 @@ final class TaskReads {
         return !assets.produces().isEmpty() || scope.producer.isInGraphWithReuse() ? Need.INPUTS : Need.FILES;
     }
 
-    /** Empty while the cluster may have hosts that refuse the question. */
-    Optional<Need> askedOfHost() {
-        return Optional.of(need).filter(_ -> scope.run.assets.store.journal().writesSchemas());
+    Need askedOfHost() {
+        return need;
     }
 
     void beforeAttempt() {
@@ -52,11 +51,6 @@ final class TaskReads {
         List<String> files = scope.options.files();
         if (files.isEmpty() || (ofHost.isEmpty() && hasProject())) return ofHost;
         return Optional.of(declared.orElseGet(() -> ReadCheck.unknown(files)).and(ofHost.orElse(StepReads.NONE)));
-    }
-
-    /** Whether a result with this answer of its host may be cached. */
-    boolean isComplete(Optional<StepReads> ofHost) {
-        return ofHost.isPresent() || (askedOfHost().isEmpty() && !hasProject());
     }
 
     private boolean hasProject() {

@@ -316,7 +316,7 @@ public final class TaskStep {
                 policy.timeout(),
                 run.trace.map(trace -> trace.forHost(step.began())),
                 inputs.partitions(),
-                reads.askedOfHost().map(Enum::name));
+                Optional.of(reads.askedOfHost().name()));
         var request = new Request<>(
                 run.attempt(step), label, demand, scope.options.atMostOnce(), scope.options.stopsAfterFailure(), work);
         var progress = new Progress(step);
@@ -351,7 +351,7 @@ public final class TaskStep {
             case Ending.Failed(Failure failure, var _) ->
                 failure.reason() == Failure.Reason.LOST ? lost(step, failure) : failed(step, failure);
         };
-        Optional<String> key = end instanceof RunEvent.Succeeded success && reads.isComplete(seen)
+        Optional<String> key = end instanceof RunEvent.Succeeded success && seen.isPresent()
                 ? cache.keyOf(new StepCache.Entry(success.value(), result.artifacts()))
                 : Optional.empty();
         AssetOutputs.Recorded recorded = outputs.record(

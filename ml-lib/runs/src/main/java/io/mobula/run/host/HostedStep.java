@@ -22,7 +22,6 @@ import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.partition.StoredPartition;
 import io.mobula.run.reads.ReadTracker;
-import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,8 +59,6 @@ final class HostedStep {
     private volatile @Nullable Thread thread;
     private volatile @Nullable ArtifactTracker running;
     private volatile boolean isCalledOff;
-    /** See {@link Failure#toReport}. */
-    private volatile boolean reportsFields;
 
     /** Null unless the result waits for disk space. */
     volatile Wait.@Nullable ForDisk unsaved;
@@ -122,7 +119,7 @@ final class HostedStep {
             ended.accept(new Ending.Succeeded(save(values, room, value)));
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
-            reportsFields = allSkipAddedFields(storage);
+
             ended.accept(new Ending.Failed(lostProcess(thrown)
                     .map(why -> Failure.ofLostChild(id.path(), why))
                     .orElseGet(() -> values.failure(id.path(), thrown))));
@@ -152,15 +149,6 @@ final class HostedStep {
             return Sigterm.loss().or(() -> LostProcess.in(thrown));
         } catch (LinkageError earlierRelease) {
             return Optional.empty();
-        }
-    }
-
-    /** Must not throw, like {@link #lostProcess}. The release that brought schemas also brought added fields. */
-    private static boolean allSkipAddedFields(RunStorage storage) {
-        try {
-            return RecordJournal.of(storage).writesSchemas();
-        } catch (RuntimeException | LinkageError unknown) {
-            return false;
         }
     }
 
@@ -228,8 +216,6 @@ final class HostedStep {
                 stopped == null || (ending instanceof Ending.Succeeded && stopped.reason() == Failure.Reason.CANCELLED)
                         ? ending
                         : new Ending.Failed(stopped);
-        if (counted instanceof Ending.Failed(Failure failure, List<String> causes))
-            counted = new Ending.Failed(failure.toReport(reportsFields), causes);
         return new Result(
                 counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets, reads.map(Result::pack));
     }

@@ -258,7 +258,7 @@ public final class Hosts {
         @Override
         public void ended(AttemptId id, Result result) {
             Pending attempt = pending.get(id);
-            if (attempt != null) attempt.result.complete(result.fromReport());
+            if (attempt != null) attempt.result.complete(result);
         }
 
         @Override

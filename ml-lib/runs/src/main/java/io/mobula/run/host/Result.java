@@ -42,12 +42,6 @@ public record Result(
         return new Result(new Ending.Failed(failure), "", List.of(), Optional.empty());
     }
 
-    /** The result that a host of any release has reported. */
-    Result fromReport() {
-        if (!(ending instanceof Ending.Failed(Failure failure, List<String> causes))) return this;
-        return new Result(new Ending.Failed(failure.fromReport(), causes), output, artifacts, usage, assets, reads);
-    }
-
     /** Deciders of earlier releases lack the class of this record, so it travels as the text of its stored form. */
     static String pack(StepReads reads) {
         return Base64.getEncoder().encodeToString(RecordCodec.bytes(reads));

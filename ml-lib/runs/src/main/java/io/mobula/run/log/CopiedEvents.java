@@ -42,7 +42,7 @@ public record CopiedEvents(RunStore store, RunStorage storage) {
         var events = new ArrayList<RunEvent>();
         var sizeBytes = new AtomicLong();
         Runnable flush = () -> {
-            byte[] record = RecordCodec.bytesToSave(new EventBatch(events), storage);
+            byte[] record = RecordCodec.bytes(new EventBatch(events));
             saved.records().add(new Value(storage.save(record, "the steps of " + run), false));
             events.clear();
             sizeBytes.set(0);

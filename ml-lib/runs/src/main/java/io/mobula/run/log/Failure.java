@@ -4,7 +4,6 @@ import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.RetryAdvice;
 import io.mobula.api.spi.RetryAfter;
 import io.mobula.run.record.Field;
-import io.mobula.run.record.MovedFact;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -190,35 +189,6 @@ public record Failure(
     public static Failure timedOut(String step, Duration limit) {
         String text = limit.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
         return new Failure(step, Reason.TIMED_OUT, "it did not end within its limit of " + text);
-    }
-
-    /**
-     * The failure as a step host reports it. A decider of an earlier release looks for the marks among the types.
-     *
-     * @param withFields false while a node may have release {@code f9ca2fbd}, which refuses added fields
-     */
-    public Failure toReport(boolean withFields) {
-        List<String> types =
-                MovedFact.MARKS_AMONG_TYPES.addTo(StoredThrown.of(thrown)).types();
-        Thrown facts = withFields ? thrown : Thrown.NONE;
-        return with(new Thrown(
-                types,
-                thrown.stack,
-                thrown.exception,
-                facts.marks,
-                facts.retryAfterMillis,
-                facts.program,
-                facts.exitCode));
-    }
-
-    /** The failure that a step host of any release has reported. */
-    public Failure fromReport() {
-        StoredThrown reported = MovedFact.MARKS_AMONG_TYPES.reveal(StoredThrown.of(thrown));
-        return with(MovedFact.EXIT_IN_MESSAGE.reveal(reported).original());
-    }
-
-    private Failure with(Thrown other) {
-        return new Failure(step, reason, message, other);
     }
 
     /** The step and the message, for example {@code step load: java.io.IOException: no such file}. */

@@ -85,7 +85,7 @@ public record RunData(RunStorage storage, String id) {
         byte[] bytes = RecordCodec.bytes(entry);
         if (bytes.length <= MOST_INLINE_BYTES) RecordJournal.append(change, log(), new Envelope.Inline(bytes));
         else {
-            SavedValue saved = storage.save(RecordCodec.bytesToSave(entry, storage), "the progress of " + id);
+            SavedValue saved = storage.save(bytes, "the progress of " + id);
             RecordJournal.append(change, log(), new Envelope.InFile(saved)).keep(log(), saved.files());
         }
         keepValues(change, log(), entry);

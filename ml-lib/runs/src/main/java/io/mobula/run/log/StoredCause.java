@@ -94,7 +94,7 @@ public record StoredCause(
 
     /** Saves the cause as bytes, so that it can be read without any program's classes. */
     public Value save(Values values) {
-        return values.save(values.bytesToSave(this), "the cause of a run");
+        return values.save(RecordCodec.bytes(this), "the cause of a run");
     }
 
     public static StoredCause load(Value saved, Values values) {

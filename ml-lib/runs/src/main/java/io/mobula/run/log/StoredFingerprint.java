@@ -165,10 +165,8 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
                         Fact::step, TreeMap::new, Collectors.toMap(Fact::name, fact -> fact, (first, _) -> first)));
     }
 
-    /** In the earlier format, the saved value is a text. */
     public Value save(Values values, String name) {
-        byte[] bytes = values.bytesToSave(this);
-        return values.save(RecordCodec.hasSchema(bytes) ? bytes : new String(bytes, UTF_8), name);
+        return values.save(RecordCodec.bytes(this), name);
     }
 
     public static StoredFingerprint load(Value saved, Values values) {

@@ -83,18 +83,13 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
 
     /** Gathers values without loading them. The list does not keep their files. */
     public Value gather(List<Value> items, String name) {
-        return new Value(storage.save(bytesToSave(new Gathered(items)), name), true);
+        return new Value(storage.save(RecordCodec.bytes(new Gathered(items)), name), true);
     }
 
     /** The items of a {@linkplain #gather gathered} list. */
     public List<Value> items(Value list) {
         byte[] bytes = (byte[]) Objects.requireNonNull(load(list.saved()));
         return RecordCodec.read(bytes, Gathered.class).items();
-    }
-
-    /** See {@link RecordCodec#bytesToSave}. */
-    public byte[] bytesToSave(Object record) {
-        return RecordCodec.bytesToSave(record, storage);
     }
 
     public @Nullable Object load(Value value) {

@@ -30,12 +30,6 @@ public interface EarlierRecords {
      */
     byte[] toCurrent(int kind, byte[] earlier);
 
-    /** The record as {@code f9ca2fbd} reads it. Other bytes, and kinds which that release lacks, stay as they are. */
-    byte[] toEarlier(byte[] current);
-
     /** {@link MovedFact#reveal} for the fields of a message. */
     byte[] reveal(MovedFact fact, byte[] message);
-
-    /** {@link MovedFact#addTo} for the fields of a message. */
-    byte[] repeat(MovedFact fact, byte[] message);
 }

@@ -111,8 +111,9 @@ abstract sealed class MessageType implements ValueType {
 
         @Override
         void writeFields(Object message, WireWriter out) {
-            Optional<MovedFact> fact = MovedFact.of(message);
-            writeAsItIs(fact.isEmpty() ? message : fact.get().addTo(message), out);
+            List<FieldType> fields = fields();
+            RecordAccess record = access();
+            for (int i = 0; i < fields.size(); i++) fields.get(i).write(record.component(message, i), out);
         }
 
         /** Changes a record by way of the bytes of its fields. */
@@ -120,14 +121,8 @@ abstract sealed class MessageType implements ValueType {
         static <T> T translate(T record, UnaryOperator<byte[]> change) {
             var schema = (OfRecord) Schemas.of(record.getClass());
             var out = new WireWriter();
-            schema.writeAsItIs(record, out);
+            schema.writeFields(record, out);
             return (T) Objects.requireNonNull(schema.readAsWritten(new WireReader(change.apply(out.toBytes()))));
-        }
-
-        private void writeAsItIs(Object message, WireWriter out) {
-            List<FieldType> fields = fields();
-            RecordAccess record = access();
-            for (int i = 0; i < fields.size(); i++) fields.get(i).write(record.component(message, i), out);
         }
 
         @Override

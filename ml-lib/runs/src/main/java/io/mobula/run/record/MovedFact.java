@@ -9,14 +9,11 @@ import java.util.Optional;
 public enum MovedFact {
     INTERVAL_AMONG_DETAILS,
     END_AS_DETAIL,
-    MARKS_AMONG_TYPES,
+
     EXIT_IN_MESSAGE,
     VARIABLES_AMONG_FILES;
 
-    /**
-     * A record whose bytes have a fact in both forms. No protocol version ends that, because a program of {@code
-     * bab90e384} reads the journal of a newer cluster. In memory, the record has only the field.
-     */
+    /** A record whose bytes may have a fact in its earlier form. */
     public interface Owner {
         /** Empty if this value cannot have the fact in either form, which spares the translation. */
         Optional<MovedFact> movedFact();
@@ -26,12 +23,6 @@ public enum MovedFact {
     public <T> T reveal(T record) {
         return MessageType.OfRecord.translate(
                 record, fields -> EarlierRecords.get().reveal(this, fields));
-    }
-
-    /** Repeats the field's fact in its earlier form. */
-    public <T> T addTo(T record) {
-        return MessageType.OfRecord.translate(
-                record, fields -> EarlierRecords.get().repeat(this, fields));
     }
 
     static Optional<MovedFact> of(Object record) {

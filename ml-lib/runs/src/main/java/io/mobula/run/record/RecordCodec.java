@@ -1,7 +1,5 @@
 package io.mobula.run.record;
 
-import io.mobula.api.spi.RunStorage;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,21 +58,6 @@ public final class RecordCodec {
 
     private static UnreadableRecord notOf(Class<?> type) {
         return new UnreadableRecord("it is no known kind of " + type.getSimpleName());
-    }
-
-    /**
-     * The bytes for a record inside a saved value, which nobody can translate later. A cluster may have nodes and programs of
-     * an earlier release. So it gets their format, unless the record has something that this format lacks.
-     */
-    public static byte[] bytesToSave(Object record, RunStorage storage) {
-        byte[] current = bytes(record);
-        if (storage.isEmbedded()) return current;
-        try {
-            byte[] earlier = EarlierRecords.get().toEarlier(current);
-            return Arrays.equals(current, bytes(read(earlier, record.getClass()))) ? earlier : current;
-        } catch (UnreadableRecord newerVariant) {
-            return current;
-        }
     }
 
     /** Whether the bytes are in today's format. */

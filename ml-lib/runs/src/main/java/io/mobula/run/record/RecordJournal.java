@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A journal of {@link StoredRecord}s: the one way in which the libraries read and update them.
@@ -22,35 +21,33 @@ import org.jspecify.annotations.Nullable;
  * <p>It is no {@link Journal} itself, so nothing can use it in place of one. A change that depends on what was read goes
  * through {@link #update} or a {@link Header}. A version is needed only to wait for a change, or as a fencing token.
  *
- * <p>Callers always write today's format. While the cluster still has nodes of an earlier release, {@link #write}
- * translates the records for those.
  *
  * <p>Thread safety: any thread. Methods block.
  */
 public final class RecordJournal {
     private final Journal bytes;
 
-    /** Tells the cluster's protocol version; null if every reader has today's release. */
-    private final @Nullable RunStorage cluster;
+    /** False for a journal that no other process reads. */
+    private final boolean isShared;
 
-    private RecordJournal(Journal bytes, @Nullable RunStorage cluster) {
+    private RecordJournal(Journal bytes, boolean isShared) {
         this.bytes = bytes;
-        this.cluster = cluster;
+        this.isShared = isShared;
     }
 
     /** The journal of the storage's project. */
     public static RecordJournal of(RunStorage storage) {
-        return new RecordJournal(storage.journal(), storage);
+        return new RecordJournal(storage.journal(), true);
     }
 
     /** The streams of all projects. */
     public static RecordJournal ofAllProjects(RunStorage storage) {
-        return new RecordJournal(storage.wholeJournal(), storage);
+        return new RecordJournal(storage.wholeJournal(), true);
     }
 
     /** A journal that no other process reads, such as that of a dry run. */
     public static RecordJournal ofPrivate(Journal journal) {
-        return new RecordJournal(journal, null);
+        return new RecordJournal(journal, false);
     }
 
     @CanIgnoreReturnValue
@@ -191,34 +188,15 @@ public final class RecordJournal {
         }
     }
 
-    /** Like {@link Journal#write}, in the format that all nodes can read. */
+    /** Like {@link Journal#write}. */
     public CompletableFuture<OptionalLong> write(Transaction change) {
-        if (cluster != null) DryStart.refuseChange();
-        boolean allReadSchemas = cluster == null || ClusterProtocol.allReadSchemas(cluster);
-        return bytes.write(allReadSchemas ? change : inEarlierFormat(change));
-    }
-
-    private static Transaction inEarlierFormat(Transaction change) {
-        EarlierRecords earlier = EarlierRecords.get();
-        var translated = new Transaction();
-        for (Transaction.Part part : change.parts())
-            switch (part) {
-                case Transaction.SetHeader set -> translated.setHeader(set.stream(), earlier.toEarlier(set.header()));
-                case Transaction.Append append ->
-                    translated.append(append.stream(), earlier.toEarlier(append.record()));
-                case Transaction.Expect _, Transaction.Keep _, Transaction.Delete _ -> translated.add(part);
-            }
-        return translated;
-    }
-
-    /** False while records are written in the format of an earlier release, which drops their newer fields. */
-    public boolean writesSchemas() {
-        return cluster == null || ClusterProtocol.allReadSchemas(cluster);
+        if (isShared) DryStart.refuseChange();
+        return bytes.write(change);
     }
 
     /** The same journal with the cheaper reads of {@link Journal#monotonic}. */
     public RecordJournal monotonic() {
-        return new RecordJournal(bytes.monotonic(), cluster);
+        return new RecordJournal(bytes.monotonic(), isShared);
     }
 
     public Optional<Journal.Stream> find(String name) {

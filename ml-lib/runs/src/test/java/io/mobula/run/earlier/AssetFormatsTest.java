@@ -1,7 +1,6 @@
 package io.mobula.run.earlier;
 
 import static io.mobula.run.earlier.EarlierBytes.assertReads;
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.Transaction;
@@ -30,12 +29,11 @@ import io.mobula.run.partition.InputMapping;
 import io.mobula.run.partition.PartitionSet;
 import io.mobula.run.partition.Periods;
 import io.mobula.run.partition.StoredPartition;
-import io.mobula.run.record.EarlierRecords;
+import io.mobula.run.record.RecordCodec;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +74,7 @@ class AssetFormatsTest {
                 Map.of("raw data", "v0"),
                 Optional.of(DAY),
                 Map.of("raw data", LAST_THREE));
-        assertTranslates(
+        assertReads(
                 "010573616c657310353830373464613562663464353033650c04726f7773023532086c6f636174696f6e082f64"
                         + "2f732e63737606666f726d61740363737609096c6f636174696f6e082f642f732e63737611096c6f636174696f"
                         + "6e2e72656164696e67066373760a7b7d12096c6f636174696f6e2e636f6e74656e747306633066666565080970"
@@ -91,8 +89,8 @@ class AssetFormatsTest {
 
     @Test
     void aVersionWithEmptyPartsTranslates() {
-        assertTranslates("01016101310000000000000000", source(ONE));
-        assertTranslates(
+        assertReads("01016101310000000000000000", source(ONE));
+        assertReads(
                 "010161013100000001000001016200010265750000",
                 new StoredVersion(
                         "a",
@@ -113,7 +111,7 @@ class AssetFormatsTest {
 
     @Test
     void aPreviewThatLacksColumnsHasNoSchema() {
-        assertTranslates(
+        assertReads(
                 "0101610131010809707265766965770a3331092d310a630a540a00000000000000",
                 source(ONE.withPreview(new StoredPreview(List.of(new Column("c", "T")), 31, -1, List.of()))));
     }
@@ -130,22 +128,21 @@ class AssetFormatsTest {
 
     @Test
     void checksAndPinsTranslate() {
-        assertTranslates("0104726f77730100046e6f6e65", CHECK);
-        assertTranslates(
-                "0107616c6961733a780903776879016101310000000000000000", new Pin("alias:x", source(ONE), 9, "why"));
+        assertReads("0104726f77730100046e6f6e65", CHECK);
+        assertReads("0107616c6961733a780903776879016101310000000000000000", new Pin("alias:x", source(ONE), 9, "why"));
     }
 
     @Test
     void eachKindOfPartitionsTranslates() {
         var first = LocalDate.of(2026, 3, 2);
-        assertTranslates(
+        assertReads(
                 "0101020a323032362d30332d3032010a323032362d30342d30350a417369612f546f6b796f",
                 new Periods(Periods.Unit.WEEKS, first, Optional.of(LocalDate.of(2026, 4, 5)), ZoneId.of("Asia/Tokyo")));
-        assertTranslates(
+        assertReads(
                 "0101000a323032362d30332d303200015a",
                 new Periods(Periods.Unit.HOURS, first, Optional.empty(), ZoneOffset.UTC));
-        assertTranslates("010202026575027573", new PartitionSet.Names(List.of("eu", "us")));
-        assertTranslates("01030573686f7073", new PartitionSet.Added("shops"));
+        assertReads("010202026575027573", new PartitionSet.Names(List.of("eu", "us")));
+        assertReads("01030573686f7073", new PartitionSet.Added("shops"));
     }
 
     @Test
@@ -154,7 +151,7 @@ class AssetFormatsTest {
                 new AssetRecipe(
                         "a", "load", Optional.of(new PartitionSet.Added("shops")), Map.of("b", InputMapping.BY_PATH)),
                 new AssetRecipe("b", "get", Optional.empty(), Map.of()));
-        assertTranslates(
+        assertReads(
                 "01020161046c6f616401030573686f707301016204000162036765740000",
                 new RecipeStore.Recipes(recipes, ProjectDigests.NONE));
 
@@ -162,7 +159,7 @@ class AssetFormatsTest {
         AssetStore.add(change, source(ONE.withMetadata(ModelStore.MARK, "true")));
         byte[] number = ((Transaction.Append) change.parts().getLast()).record();
         String earlier = "011036303666646235373566343964343436";
-        assertEquals(earlier, HexFormat.of().formatHex(EarlierRecords.get().toEarlier(number)));
+        assertReads(earlier, RecordCodec.read(number, ModelStore.Recorded.class));
         assertReads(earlier, new ModelStore.Recorded("606fdb575f49d446"));
     }
 
@@ -170,11 +167,11 @@ class AssetFormatsTest {
     void theSliceOfACauseTranslates() {
         var cause = new StoredCause("MANUAL", "s", List.of(), Map.of("partition", "eu", "zone", "UTC"));
         var slice = new StoredSlice(List.of("b", "a"), List.of("load"), List.of("c"), true);
-        assertTranslates(
+        assertReads(
                 "01064d414e55414c0173000309706172746974696f6e02657505736c6963652866726f6d206c6f61640a"
                         + "757020746f20610a757020746f20620a6f6e6c7920630a6d697373696e67047a6f6e6503555443",
                 slice.addTo(cause));
-        assertTranslates(
+        assertReads(
                 "01044e4f4e4500000105736c696365076d697373696e67",
                 new StoredSlice(List.of(), List.of(), List.of(), true).addTo(StoredCause.NONE));
         assertEquals(slice, StoredSlice.of(slice.addTo(cause).in(Optional.of(ZoneOffset.UTC))));

@@ -1,7 +1,6 @@
 package io.mobula.run.earlier;
 
 import static io.mobula.run.earlier.EarlierBytes.assertReads;
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.SavedValue;
@@ -56,11 +55,11 @@ class DefinitionFormatsTest {
     void registrationsKeepTheirBytes() {
         var metadata = new Metadata(Optional.of("d"), new TreeMap<>(Map.of("k", "v")), List.of("o"));
         var version = new Registration.Version(2, 3, "h", metadata, Optional.of("g"));
-        assertTranslates(
+        assertReads(
                 "01 0177 0170 ac02 0174 0165" + CODE_BYTES + "03555443 02 03 0168 010164 01016b0176 01016f 010167",
                 new Registration("w", "p", 300, "t", "e", CODE, ZoneId.of("UTC"), Optional.of(version)));
         var plain = new Registration.Version(1, 0, "", Metadata.NONE, Optional.empty());
-        assertTranslates(
+        assertReads(
                 "01 0177 0170 ac02 0174 00 00 015a 01 00 00 000000 00",
                 new Registration("w", "p", 300, "t", "", List.of(), ZoneOffset.UTC, Optional.of(plain)));
     }
@@ -68,9 +67,9 @@ class DefinitionFormatsTest {
     @Test
     void registrationsWithoutVersionsKeepTheirBytes() {
         String first = "01 0177 0170 ac02 0174 0165";
-        assertTranslates(first, withoutVersion(List.of(), ZoneOffset.UTC));
-        assertTranslates(first + CODE_BYTES, withoutVersion(CODE, ZoneOffset.UTC));
-        assertTranslates(first + "00 03555443", withoutVersion(List.of(), ZoneId.of("UTC")));
+        assertReads(first, withoutVersion(List.of(), ZoneOffset.UTC));
+        assertReads(first + CODE_BYTES, withoutVersion(CODE, ZoneOffset.UTC));
+        assertReads(first + "00 03555443", withoutVersion(List.of(), ZoneId.of("UTC")));
     }
 
     private static Registration withoutVersion(List<Registration.AssetCode> assetCode, ZoneId zone) {
@@ -84,27 +83,27 @@ class DefinitionFormatsTest {
                 "s",
                 Optional.of(new PartitionSet.Added("x")),
                 Map.of("i", new InputMapping(InputMapping.Kind.LAST, 3)));
-        assertTranslates(
+        assertReads(
                 "01" + VALUE_BYTES + "01 0161 0173 01030178 0101690203",
                 new StoredWorkflow.Sources(VALUE, List.of(recipe), ProjectDigests.NONE));
-        assertTranslates("01 000000 00", new StoredWorkflow.Sources(Value.NOTHING, List.of(), ProjectDigests.NONE));
+        assertReads("01 000000 00", new StoredWorkflow.Sources(Value.NOTHING, List.of(), ProjectDigests.NONE));
     }
 
     @Test
     void aFingerprintWasLinesWithTabs() {
-        assertTranslates(
+        assertReads(
                 "0966696c6520c3a409636f646509233166 0a 61096b696e64096772617068097461736b 0a 61097768656e09677261706809",
                 new StoredFingerprint(List.of(
                         new StoredFingerprint.Fact("", "file ä", true, "#1f"),
                         new StoredFingerprint.Fact("a", "kind", false, "task"),
                         new StoredFingerprint.Fact("a", "when", false, ""))));
-        assertTranslates("", new StoredFingerprint(List.of()));
+        assertReads("", new StoredFingerprint(List.of()));
     }
 
     @Test
     void thePoolsOfAClaimWereWords() {
-        assertTranslates("01 0173 00 00", new Claim("s", Optional.empty()));
-        assertTranslates(
+        assertReads("01 0173 00 00", new Claim("s", Optional.empty()));
+        assertReads(
                 "01 0173 010166 02 0161 146120737461727420657665727920316d302e3573"
                         + "0468617368 123420736c6f747320616e64203120736c6f74",
                 OF_FILE.withPools(List.of(
@@ -115,10 +114,10 @@ class DefinitionFormatsTest {
 
     @Test
     void theStateOfADeploymentWasInTheSameMap() {
-        assertTranslates(
+        assertReads(
                 "01 0173 010166 02 0468617368 023166 0776657273696f6e 023132",
                 OF_FILE.withDeployed(new Claim.Deployed("1f", Optional.of(12L))));
-        assertTranslates(
+        assertReads(
                 "01 0173 010166 01 0468617368 023166",
                 OF_FILE.withDeployed(new Claim.Deployed("1f", Optional.empty())));
     }
@@ -132,17 +131,17 @@ class DefinitionFormatsTest {
                 .withSlots("a", 2)
                 .withSize(new PoolShares.Size(Integer.MAX_VALUE, Duration.ofNanos(1_500_000_001)));
         String first = "01 03016101620163 01016102";
-        assertTranslates(first + "02 0161ffffffffffffffffff01 016301 01 ffffffff07 01 81cab5ee01", shares);
+        assertReads(first + "02 0161ffffffffffffffffff01 016301 01 ffffffff07 01 81cab5ee01", shares);
         assertReads(first, new PoolShares(shares.queue(), shares.slots(), Map.of(), Optional.empty(), Map.of()));
-        assertTranslates("01 010161 00 00 00", PoolShares.UNUSED.enqueued("a", 0));
+        assertReads("01 010161 00 00 00", PoolShares.UNUSED.enqueued("a", 0));
     }
 
     @Test
     void cachedResultsKeepTheirBytes() {
-        assertTranslates("01 ac02" + RESULT_BYTES, new StepCache.Result(300, RESULT));
-        assertTranslates("01 00 000000 00", new StepCache.Result(0, new StepCache.Entry(Value.NOTHING, List.of())));
+        assertReads("01 ac02" + RESULT_BYTES, new StepCache.Result(300, RESULT));
+        assertReads("01 00 000000 00", new StepCache.Result(0, new StepCache.Entry(Value.NOTHING, List.of())));
         assertReads("01 ac02" + VALUE_BYTES, new StepCache.Result(300, new StepCache.Entry(VALUE, List.of())));
-        assertTranslates("01 ac02", new StepCache.Expiry(300));
+        assertReads("01 ac02", new StepCache.Expiry(300));
     }
 
     @Test
@@ -157,7 +156,7 @@ class DefinitionFormatsTest {
         var entry = new SharedCache.Entry("k", 300, 4, RESULT, List.of(made));
         String record = "01 016b ac02 04" + RESULT_BYTES
                 + "01 20 010161017601016d016e00050001017701720173016306016b010169016a0000";
-        assertTranslates(record, entry);
+        assertReads(record, entry);
         byte[] file = EarlierBytes.of(record + "06c7570bf6c08b79c9591257d1908a255a8c1780555532decbfbae2d8007bd45");
         assertEquals(Optional.of(entry), SharedCache.Entry.read(file));
         file[3]++;
@@ -166,19 +165,19 @@ class DefinitionFormatsTest {
 
     @Test
     void settingsAndTheRecordsOfDecidersKeepTheirBytes() {
-        assertTranslates("01 ffffffffffffffff7f ac02", new Retention(Duration.ofSeconds(Long.MAX_VALUE), 300));
-        assertTranslates("01 02 ac02", new CleanupClock(2, 300));
-        assertTranslates("01 02 ac02", new DeciderStarts(2, 300));
-        assertTranslates("6e31", new HostEntry("n1"));
+        assertReads("01 ffffffffffffffff7f ac02", new Retention(Duration.ofSeconds(Long.MAX_VALUE), 300));
+        assertReads("01 02 ac02", new CleanupClock(2, 300));
+        assertReads("01 02 ac02", new DeciderStarts(2, 300));
+        assertReads("6e31", new HostEntry("n1"));
     }
 
     @Test
     void causesAndGatheredListsKeepTheirBytes() {
-        assertTranslates(
+        assertReads(
                 "01 0546494c4553 0173 0201660167 02 01610132 017a0131",
                 new StoredCause("FILES", "s", List.of("f", "g"), Map.of("z", "1", "a", "2")));
-        assertTranslates("01 044e4f4e45 00 00 00", StoredCause.NONE);
-        assertTranslates("01 02" + VALUE_BYTES + "000000", new Values.Gathered(List.of(VALUE, Value.NOTHING)));
-        assertTranslates("01 00", new Values.Gathered(List.of()));
+        assertReads("01 044e4f4e45 00 00 00", StoredCause.NONE);
+        assertReads("01 02" + VALUE_BYTES + "000000", new Values.Gathered(List.of(VALUE, Value.NOTHING)));
+        assertReads("01 00", new Values.Gathered(List.of()));
     }
 }

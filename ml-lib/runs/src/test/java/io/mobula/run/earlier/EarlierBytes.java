@@ -2,7 +2,6 @@ package io.mobula.run.earlier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import java.util.HexFormat;
 
@@ -12,13 +11,6 @@ public final class EarlierBytes {
 
     public static byte[] of(String hex) {
         return HexFormat.of().parseHex(hex.replace(" ", ""));
-    }
-
-    /** These bytes are read as the record, and are written for it while a cluster has earlier nodes. */
-    public static void assertTranslates(String hex, Object record) {
-        assertReads(hex, record);
-        byte[] written = EarlierRecords.get().toEarlier(RecordCodec.bytes(record));
-        assertEquals(hex.replace(" ", ""), HexFormat.of().formatHex(written));
     }
 
     /** These bytes are read as the record, and so are today's bytes for it. */

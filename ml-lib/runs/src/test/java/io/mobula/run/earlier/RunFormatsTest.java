@@ -1,6 +1,6 @@
 package io.mobula.run.earlier;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +21,6 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepArguments;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.Value;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.UnreadableRecord;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +76,7 @@ class RunFormatsTest {
 
     @Test
     void theTimeOfOutputWasAFalseUsageBeforeIt() {
-        assertTranslates(
+        assertReads(
                 "01 04 61216174 0b 00 ac02 00" + "0161 05 0162" + "0161 0c 04",
                 EventBatch.of(new RunEvent.Printed("a", "b", OptionalLong.of(300)), new RunEvent.AttemptLimit("a", 4)));
     }
@@ -123,7 +122,7 @@ class RunFormatsTest {
     }
 
     private static void assertStep(String path, RunEvent.Step step, String kind, String detail) {
-        assertTranslates(
+        assertReads(
                 "01" + text(path) + "01" + kind + "00" + text(detail) + "00 00 01 04",
                 EventBatch.of(new RunEvent.Began(path, step, 0, 1, 4)));
     }
@@ -133,13 +132,13 @@ class RunFormatsTest {
         Map.of(
                         "asset_check_failed", Failure.ofCheck("a", "m"),
                         "retry_cannot_help", Failure.ofRefusal("a", "m"))
-                .forEach((mark, failure) -> assertTranslates(
+                .forEach((mark, failure) -> assertReads(
                         "01 00 0161 00 016d 01" + text(mark) + "00 000000 01 0161", new Ending.Failed(failure)));
         String late = "01 00 0161 00 016d 02 0174" + text("retry_after:1500") + "00 000000 00";
         Failure failure =
                 RecordCodec.read(EarlierBytes.of(late), Ending.Failed.class).failure();
         assertEquals(Duration.ofMillis(1_500), failure.retryAfter());
-        assertTranslates(late, new Ending.Failed(failure, List.of()));
+        assertReads(late, new Ending.Failed(failure, List.of()));
     }
 
     private static String hex(String text) {
@@ -151,7 +150,7 @@ class RunFormatsTest {
     }
 
     private static void assertBytes(RunEvent event, String fields) {
-        assertTranslates("01 0161" + fields, EventBatch.of(event));
+        assertReads("01 0161" + fields, EventBatch.of(event));
     }
 
     @Test
@@ -176,42 +175,40 @@ class RunFormatsTest {
                         "05 03",
                         new RunCommand.SkipPause(Map.of("a", 2)),
                         "07 01 0161 02")
-                .forEach((command, fields) -> assertTranslates("01" + fields, command));
+                .forEach((command, fields) -> assertReads("01" + fields, command));
     }
 
     @Test
     void commandsOfTheLastReleaseKeepTheirBytes() {
         var code = new RunCommand.Define("a", VALUE, Value.NOTHING, Value.NOTHING);
         String fields = "01 02 0161" + VALUE_BYTES + "000000 000000";
-        assertTranslates(fields + VALUE_BYTES, code.withChecks(VALUE));
-        assertTranslates(fields + "000000 01 03 00", code.withVersion(Optional.of(3)));
-        assertTranslates(fields + "000000 00 09", code.since(9));
-        assertTranslates("01 04 00 00 01 0161", new RunCommand.Restart(List.of(), List.of(), List.of("a")));
-        assertTranslates(
-                "01 08 01 0161 01 0172 09", new RunCommand.Mark(List.of("a"), RunCommand.Mark.As.SKIPPED, "r", 9));
-        assertTranslates("01 09 0172 0173", new RunCommand.CopiedFrom("r", "s"));
-        assertTranslates("01 05 00", RunCommand.Control.PAUSE);
+        assertReads(fields + VALUE_BYTES, code.withChecks(VALUE));
+        assertReads(fields + "000000 01 03 00", code.withVersion(Optional.of(3)));
+        assertReads(fields + "000000 00 09", code.since(9));
+        assertReads("01 04 00 00 01 0161", new RunCommand.Restart(List.of(), List.of(), List.of("a")));
+        assertReads("01 08 01 0161 01 0172 09", new RunCommand.Mark(List.of("a"), RunCommand.Mark.As.SKIPPED, "r", 9));
+        assertReads("01 09 0172 0173", new RunCommand.CopiedFrom("r", "s"));
+        assertReads("01 05 00", RunCommand.Control.PAUSE);
     }
 
     @Test
-    void theLastReleaseGetsTheCodeOfARunWithoutTheKindsOfItsSteps() {
+    void theKindsOfItsStepsAreNoPartOfTheCodeOfARun() {
         var code = new RunCommand.Define("a", VALUE, Value.NOTHING, Value.NOTHING);
         RunCommand.Define described = code.withFileSteps(Optional.of(VALUE));
-        byte[] earlier = EarlierRecords.get().toEarlier(RecordCodec.bytes(described));
-        assertEquals(code, RecordCodec.read(earlier, RunCommand.class));
+
         assertTrue(described.hasCodeOf(code));
     }
 
     @Test
     void summariesEndingsAndSmallRecordsKeepTheirBytes() {
         var summary = new RunSummary(new RunSummary.Identity("a", 2, "b", 3), "c", RunSummary.State.FAILED, 5, "d");
-        assertTranslates("01 0161 02 0162 03 0163 04 05 0164", summary);
-        assertTranslates("01 0161 02 0162 03 0163 04 05 0164 07", summary.withVersion(Optional.of(7)));
-        assertTranslates("01 01" + VALUE_BYTES, new Ending.Succeeded(VALUE));
-        assertTranslates("01 00" + FAILURE_BYTES + "01 0161", new Ending.Failed(FAILURE));
-        assertTranslates("612d31", new RunId("a-1"));
-        assertTranslates("01 ac02", new Counter(300));
-        assertTranslates("01" + VALUE_BYTES, VALUE);
+        assertReads("01 0161 02 0162 03 0163 04 05 0164", summary);
+        assertReads("01 0161 02 0162 03 0163 04 05 0164 07", summary.withVersion(Optional.of(7)));
+        assertReads("01 01" + VALUE_BYTES, new Ending.Succeeded(VALUE));
+        assertReads("01 00" + FAILURE_BYTES + "01 0161", new Ending.Failed(FAILURE));
+        assertReads("612d31", new RunId("a-1"));
+        assertReads("01 ac02", new Counter(300));
+        assertReads("01" + VALUE_BYTES, VALUE);
     }
 
     @Test

@@ -1,18 +1,20 @@
 package io.mobula.run.log;
 
 import static io.mobula.run.earlier.EarlierBytes.assertReads;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.earlier.EarlierBytes;
 import io.mobula.run.record.RecordCodec;
+import io.mobula.run.record.WireWriter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FailureTest {
@@ -20,45 +22,30 @@ class FailureTest {
     private static final CommandExit EXIT = new CommandExit("sh", 3);
     private static final String STACK = "java.io.IOException: sh ended with exit code 3. no";
 
-    /** As a host of release {@code bab90e384} reports it. */
-    private static final Failure RELEASED = failure(new Failure.Thrown(
-            List.of(
-                    "java.io.IOException",
-                    "asset_check_failed",
-                    "retry_cannot_help",
-                    "child_process_died",
-                    "step_was_marked",
-                    "process_was_drained",
-                    "retry_after:1500"),
-            STACK,
-            Value.NOTHING));
-
     private static Failure failure(Failure.Thrown thrown) {
         return new Failure("a", Failure.Reason.THREW, "m", thrown);
     }
 
     @Test
-    void theReportOfAReleasedHostGetsFields() {
-        Failure failure = RELEASED.fromReport();
+    void theMarksOfAFailureWereNamesAmongItsClasses() {
+        var out = new WireWriter();
+        for (byte next : EarlierBytes.of("01 00 0161 00 016d 07")) out.varint(next);
+        for (String text : List.of(
+                "java.io.IOException",
+                "asset_check_failed",
+                "retry_cannot_help",
+                "child_process_died",
+                "step_was_marked",
+                "process_was_drained",
+                "retry_after:1500",
+                STACK)) out.withLength(text.getBytes(UTF_8));
+        for (byte next : EarlierBytes.of("00 00 00 00")) out.varint(next);
+        Failure failure = RecordCodec.read(out.toBytes(), Ending.Failed.class).failure();
         assertEquals(CLASSES, failure.thrown().types());
         assertTrue(failure.isOfCheck() && failure.isLasting() && failure.isOfLostChild());
         assertTrue(failure.isOfMarkedInput() && failure.isOfDrain());
         assertEquals(Duration.ofMillis(1_500), failure.retryAfter());
         assertEquals(Optional.of(EXIT), failure.thrown().exit());
-    }
-
-    @Test
-    void aReportHasTheMarksWhereAReleasedDeciderLooksForThem() {
-        Failure failure = RELEASED.fromReport();
-        for (boolean withFields : List.of(true, false)) {
-            Failure report = failure.toReport(withFields);
-            assertEquals(
-                    Set.copyOf(RELEASED.thrown().types()),
-                    Set.copyOf(report.thrown().types()));
-            assertEquals(failure, report.fromReport());
-        }
-        Failure.Thrown plain = failure.toReport(false).thrown();
-        assertEquals(new Failure.Thrown(plain.types(), STACK, Value.NOTHING), plain);
     }
 
     @Test

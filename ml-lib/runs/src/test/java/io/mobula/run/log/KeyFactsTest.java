@@ -3,11 +3,9 @@ package io.mobula.run.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -53,18 +51,5 @@ class KeyFactsTest {
         assertEquals("one of many has changed", explain(parts, changed));
         String large = "x".repeat(10_000);
         assertTrue(RecordCodec.bytes(facts(Map.of(large, large)).fingerprint("key")).length < 300);
-    }
-
-    @Test
-    void aClusterWithEarlierNodesKeepsTheFingerprintAndDropsTheReasonFromTheLog() {
-        StoredFingerprint stored = facts(Map.of("the file a\tb\n", "1")).fingerprint("key");
-        assertEquals(stored, throughEarlierFormat(stored));
-        var began = new RunEvent.Began("a", RunEvent.Step.local(StepKind.TASK, ""), 0, 1, 5);
-        assertEquals(
-                EventBatch.of(began), throughEarlierFormat(EventBatch.of(began.withCacheMiss(Optional.of("why")))));
-    }
-
-    private static Object throughEarlierFormat(Object record) {
-        return RecordCodec.read(EarlierRecords.get().toEarlier(RecordCodec.bytes(record)), record.getClass());
     }
 }

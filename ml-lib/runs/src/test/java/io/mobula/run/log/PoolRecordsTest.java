@@ -1,19 +1,21 @@
 package io.mobula.run.log;
 
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.Priority;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The records of pools, which deciders of several releases share. */
+/** The records of pools. */
 class PoolRecordsTest {
     private static final PoolShares SHARES = PoolShares.UNUSED
             .enqueued("a", -1)
@@ -46,19 +48,21 @@ class PoolRecordsTest {
                 var events = EventBatch.of(new RunEvent.Began("a!pool", RunEvent.Step.ofPool(ticket), 0, 1, 4));
                 byte[] today = RecordCodec.bytes(events);
                 assertEquals(events, RecordCodec.read(today, EventBatch.class));
-                assertEquals(events, RecordCodec.read(EarlierRecords.get().toEarlier(today), EventBatch.class));
+                byte[] detail = ticket.describe().getBytes(UTF_8);
+                assertReads(
+                        "01 066121706f6f6c 01 06 00 %02x%s 00 00 01 04"
+                                .formatted(detail.length, HexFormat.of().formatHex(detail)),
+                        events);
                 assertFalse(ticket.countedPool().contains("/"));
             }
         assertEquals("db", new PoolTicket("db", Priority.NORMAL, "", false).describe());
     }
 
     @Test
-    void aLimitEndsWithTheSlotsOfItsProgramAndIsLeftOutOfTheEarlierFormat() {
+    void aLimitEndsWithTheSlotsOfItsProgram() {
         PoolShares limited = SHARES.withLimit("a", 3);
 
         assertEquals(OptionalInt.of(3), limited.limitOfOthers("b"));
         assertEquals(OptionalInt.empty(), limited.withSlots("a", 0).limitOfOthers("b"));
-        assertEquals(
-                SHARES, RecordCodec.read(EarlierRecords.get().toEarlier(RecordCodec.bytes(limited)), PoolShares.class));
     }
 }

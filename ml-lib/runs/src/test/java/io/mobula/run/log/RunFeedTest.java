@@ -148,6 +148,6 @@ class RunFeedTest {
     @Test
     void theMarkOfADroppedEndKeepsItsBytes() {
         var mark = new RunFeed.Dropped(300, "job", State.FAILED, 9);
-        EarlierBytes.assertTranslates("01ac02036a6f620409", mark);
+        EarlierBytes.assertReads("01ac02036a6f620409", mark);
     }
 }

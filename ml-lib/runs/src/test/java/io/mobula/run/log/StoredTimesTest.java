@@ -1,12 +1,8 @@
 package io.mobula.run.log;
 
 import static io.mobula.run.earlier.EarlierBytes.assertReads;
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.run.record.EarlierRecords;
-import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -32,7 +28,7 @@ class StoredTimesTest {
     }
 
     @Test
-    void anIntervalWasTwoDetailsWhichAreStillWritten() {
+    void anIntervalWasTwoDetails() {
         String released = "021e0a044e4f4e45"
                 + "22350a0c696e74657276616c2d656e641225"
                 + "323032362d30332d30325430303a30302b30313a30305b4575726f70652f4265726c696e5d"
@@ -40,25 +36,18 @@ class StoredTimesTest {
                 + "323032362d30332d30315430303a30302b30313a30305b4575726f70652f4265726c696e5d";
         assertReads(released, CAUSE);
         assertEquals(Map.of(), CAUSE.details());
-        assertTrue(hex(CAUSE).startsWith(released + "32"), hex(CAUSE));
+        // A record of 0.5.0 has both forms, and its field counts.
+        StoredCause later = covering(START.plusYears(1));
+        assertReads(released + hex(later).substring("021e0a044e4f4e45".length()), later);
     }
 
     @Test
-    void anIntervalKeepsItsZoneAndOffsetInEveryFormat() {
+    void anIntervalKeepsItsZoneAndOffset() {
         for (String time : List.of("1969-12-31T23:59:59.5Z", "2026-10-25T02:30+01:00[Europe/Berlin]")) {
             StoredCause cause = covering(ZonedDateTime.parse(time));
             byte[] today = RecordCodec.bytes(cause);
             assertEquals(cause, RecordCodec.read(today, StoredCause.class));
-            assertEquals(cause, RecordCodec.read(EarlierRecords.get().toEarlier(today), StoredCause.class));
         }
-    }
-
-    @Test
-    void theFieldCountsIfTheDetailsDiffer() {
-        MovedFact fact = MovedFact.INTERVAL_AMONG_DETAILS;
-        Map<String, String> other = fact.addTo(covering(START.plusYears(1))).details();
-        assertEquals(
-                CAUSE, fact.reveal(new StoredCause("NONE", "", List.of(), other, Optional.empty(), CAUSE.interval())));
     }
 
     @Test
@@ -69,12 +58,11 @@ class StoredTimesTest {
     }
 
     @Test
-    void theEndOfASleepOrALimitWasItsDetailWhichIsStillWritten() {
+    void theEndOfASleepOrALimitWasItsDetail() {
         Map.of(StepKind.SLEEP, "02", StepKind.LIMIT, "05").forEach((kind, number) -> {
             var events = EventBatch.of(new RunEvent.Began("a", RunEvent.Step.until(kind, END_MILLIS), 0, 1, 4));
             assertReads("02040a1c0a1a0a01611211 08" + number + "1a" + END_TEXT + "20012804", events);
-            assertTranslates("01 0161 01" + number + "00" + END_TEXT + "00 00 01 04", events);
-            assertTrue(hex(events).contains("1a" + END_TEXT + "48"), hex(events));
+            assertReads("01 0161 01" + number + "00" + END_TEXT + "00 00 01 04", events);
         });
     }
 }

@@ -18,7 +18,7 @@ public record WaitingCauses(RecordJournal journal, Values values) {
         if (bytes.length <= MAX_RECORD_BYTES) {
             change.append(stream, bytes);
         } else {
-            Value saved = values.save(values.bytesToSave(cause), "a waiting cause");
+            Value saved = values.save(bytes, "a waiting cause");
             RecordJournal.append(change, stream, new WaitingCause.Saved(saved))
                     .keep(stream, saved.saved().files());
         }

@@ -1,15 +1,12 @@
 package io.mobula.notification.log;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.notification.Delivery;
 import io.mobula.notification.Notification.Event;
 import io.mobula.notification.core.Outbox;
 import io.mobula.run.log.RunSummary;
-import io.mobula.run.record.EarlierRecords;
-import io.mobula.run.record.RecordCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -24,7 +21,7 @@ class NotificationFormatsTest {
     private static void assertReceiver(String hex, Target.Receiver receiver) {
         var target = new Target(receiver, Duration.ofSeconds(30), Optional.empty());
         var rule = new Rule("n", Optional.empty(), List.of(Event.FAILED), Optional.empty(), target);
-        assertTranslates("01016e00010000" + hex + "1e00" + "0000000000000000", new RuleHeader(rule, RuleState.NEW));
+        assertReads("01016e00010000" + hex + "1e00" + "0000000000000000", new RuleHeader(rule, RuleState.NEW));
     }
 
     @Test
@@ -38,7 +35,7 @@ class NotificationFormatsTest {
                 target);
         var outbox = new Outbox(1, 2, 3, 4, Optional.of(new Outbox.Sending(5, 6, 7, 8, 9, true)));
         var delivery = new Delivery("i", Instant.ofEpochMilli(10), "s", Delivery.Outcome.RETRYING, 11, "d");
-        assertTranslates(
+        assertReads(
                 "01016e0101770400010203013c 0101730501022f63 ac02 0102030401050607080901 010174 0101690a0173010b0164",
                 new RuleHeader(rule, new RuleState(300, outbox, List.of("t"), List.of(delivery))));
     }
@@ -62,7 +59,7 @@ class NotificationFormatsTest {
     @Test
     void anEventKeepsItsBytesAndItsId() {
         var notice = new Notice("i", Event.WAITING, new RunSummary.Identity("w", 2, "k", 3), 4, "p", "s", "ü");
-        assertTranslates("01016901017702016b03040170017302c3bc", notice);
+        assertReads("01016901017702016b03040170017302c3bc", notice);
         assertEquals("bbcbe9bd8dd77e7f5b22b833c0c75e99", Notice.idOf("n", "w-2", 3L, "slow"));
     }
 
@@ -71,16 +68,5 @@ class NotificationFormatsTest {
         assertEquals("[FAILED, WAITING, SLOW, SUCCEEDED, RETRYING]", Arrays.toString(Event.values()));
         assertEquals("[DELIVERED, RETRYING, FAILED]", Arrays.toString(Delivery.Outcome.values()));
         assertEquals("[STARTTLS, IMPLICIT, NONE]", Arrays.toString(Target.Tls.values()));
-    }
-
-    @Test
-    void anEarlierReleaseGetsARuleWithoutTheEventThatItLacks() {
-        assertArrayEquals(earlierRule(Event.FAILED), earlierRule(Event.FAILED, Event.RETRYING));
-    }
-
-    private static byte[] earlierRule(Event... events) {
-        var target = new Target(new Target.Slack("s"), Duration.ofSeconds(5), Optional.empty());
-        var rule = new Rule("n", Optional.empty(), List.of(events), Optional.empty(), target);
-        return EarlierRecords.get().toEarlier(RecordCodec.bytes(new RuleHeader(rule, RuleState.NEW)));
     }
 }

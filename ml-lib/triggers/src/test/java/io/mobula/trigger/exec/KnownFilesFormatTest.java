@@ -1,6 +1,6 @@
 package io.mobula.trigger.exec;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,9 +9,8 @@ import org.junit.jupiter.api.Test;
 class KnownFilesFormatTest {
     @Test
     void fingerprintsKeepTheirBytes() {
-        assertTranslates(
-                "01 03 8ad8aae7b3fb8ae4e701 00 05", new KnownFiles.Handled(List.of(0xe7c82bdb3ceaac0aL, 0L, 5L)));
-        assertTranslates("01 00", new KnownFiles.Handled(List.of()));
-        assertTranslates("01 ac02", new KnownFiles.Edition(300));
+        assertReads("01 03 8ad8aae7b3fb8ae4e701 00 05", new KnownFiles.Handled(List.of(0xe7c82bdb3ceaac0aL, 0L, 5L)));
+        assertReads("01 00", new KnownFiles.Handled(List.of()));
+        assertReads("01 ac02", new KnownFiles.Edition(300));
     }
 }

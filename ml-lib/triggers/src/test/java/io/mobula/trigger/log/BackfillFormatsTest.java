@@ -1,6 +1,6 @@
 package io.mobula.trigger.log;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 
 import io.mobula.trigger.Backfill;
 import io.mobula.trigger.BackfillStatus;
@@ -19,7 +19,7 @@ class BackfillFormatsTest {
     private static final String DAILY_HEX = "01 06406461696c79" + TOKYO_HEX;
 
     private static void assertPlan(String itemsHex, String endHex, BackfillItems items) {
-        assertTranslates(
+        assertReads(
                 "01 0177 0131" + itemsHex + "07 03 08" + endHex,
                 new BackfillPlan("w", "1", items, 7, Backfill.Only.MISSING_OR_FAILED, 8));
     }
@@ -47,10 +47,10 @@ class BackfillFormatsTest {
         var facts = new StoredBackfill.Facts("w", "i", 2, 3);
         var progress = new BackfillProgress(
                 BackfillStatus.State.CANCELLED, 4, new BackfillProgress.Counts(5, 6, 7), List.of("r"), "n");
-        assertTranslates("01 0177 0169 02 03  03 04 05 06 07 01 0172 016e", new BackfillHeader(facts, progress));
-        assertTranslates(
+        assertReads("01 0177 0169 02 03  03 04 05 06 07 01 0172 016e", new BackfillHeader(facts, progress));
+        assertReads(
                 "01 0177 0169 02 03  00 ffffffffffffffffff01 00 00 00 00 00",
                 new BackfillHeader(facts, BackfillProgress.at(-1)));
-        assertTranslates("726566726573682d31", new BackfillStore.DoneBy("refresh-1"));
+        assertReads("726566726573682d31", new BackfillStore.DoneBy("refresh-1"));
     }
 }

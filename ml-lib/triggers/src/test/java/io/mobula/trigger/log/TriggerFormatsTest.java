@@ -1,6 +1,6 @@
 package io.mobula.trigger.log;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.SavedValue;
@@ -42,7 +42,7 @@ class TriggerFormatsTest {
 
     private static void assertTrigger(String hex, Source source, String positionHex, Position position) {
         var definition = new TriggerDefinition("t", source, Overlap.ALLOW, "w", Optional.of("1"));
-        assertTranslates(
+        assertReads(
                 "01 0174" + hex + "03 0177 01 0131  01" + positionHex + "06 0172 07 08 0170 01 09 0163 04 00",
                 new TriggerHeader(definition, STATE.at(position)));
     }
@@ -73,30 +73,30 @@ class TriggerFormatsTest {
     @Test
     void aNewTriggerKeepsItsBytes() {
         var definition = new TriggerDefinition("t", new Source.Webhook(""), Overlap.QUEUE, "w", Optional.empty());
-        assertTranslates(
+        assertReads(
                 "01 0174 02 00 00 0177 00  00 00 00 00 00 00 00 00", new TriggerHeader(definition, TriggerState.NEW));
     }
 
     @Test
     void waitingCausesKeepTheirBytes() {
         var cause = new StoredCause("FILES", "s", List.of("f"), Map.of("a", "b"));
-        assertTranslates(
+        assertReads(
                 "01 016b 0164 03 00 0546494c4553 0173 01 0166 01 0161 0162",
                 new PendingCause("k", "d", 3, Optional.empty(), cause));
-        assertTranslates(
+        assertReads(
                 "01 016b 0164 fdffffffffffffffff01 01 00 044e4f4e45 00 00 00",
                 new PendingCause("k", "d", -3, Optional.of(""), StoredCause.NONE));
         var large = new SavedValue(new byte[] {7}, List.of(new SavedValue.File("h", 9)));
-        assertTranslates("01 00 0107 01 0168 09 00", new WaitingCause.Saved(new Value(large, false)));
+        assertReads("01 00 0107 01 0168 09 00", new WaitingCause.Saved(new Value(large, false)));
     }
 
     @Test
     void theDataOfTriggersKeepTheirBytes() {
-        assertTranslates("01 02 0161 0131 0162 00", new SeenVersions(new TreeMap<>(Map.of("a", "1", "b", ""))));
-        assertTranslates("01 00", new SeenVersions(Map.of()));
-        assertTranslates("01 ac02 016b", new HandledRequest(300, "k"));
-        assertTranslates("01 ac02", new TriggerStore.ScheduleStart(300));
-        assertTranslates("7772", new Standby("wr"));
+        assertReads("01 02 0161 0131 0162 00", new SeenVersions(new TreeMap<>(Map.of("a", "1", "b", ""))));
+        assertReads("01 00", new SeenVersions(Map.of()));
+        assertReads("01 ac02 016b", new HandledRequest(300, "k"));
+        assertReads("01 ac02", new TriggerStore.ScheduleStart(300));
+        assertReads("7772", new Standby("wr"));
     }
 
     @Test

@@ -42,7 +42,7 @@ public record RequestSlots(RunData data, Values values) {
 
     /** Sends a request and waits for its answer. */
     public SweepAnswer send(AttachedRuns runs, SweepRequest request) {
-        if (!journal().writesSchemas()) return conflict("takes requests only when all nodes have been upgraded");
+
         Optional<SweepAnswer> refusal = whyUnanswered(runs);
         if (refusal.isPresent()) return refusal.get();
         String name = System.currentTimeMillis() + "-" + UUID.randomUUID();

@@ -9,7 +9,6 @@ import io.mobula.run.log.Values;
 import io.mobula.run.reads.SavedWork;
 import io.mobula.run.reads.SeenFiles;
 import io.mobula.run.reads.WorkFiles;
-import io.mobula.run.record.RecordJournal;
 import io.mobula.tune.Result;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.TrialStatus;
@@ -126,7 +125,7 @@ public final class SweepJournal<C, M> {
                 change,
                 new SweepEntry.Begun(
                         history.definition, how.proposals().planned(), how.afresh(), work.map(SavedWork::facts)));
-        if (work.isPresent() && RecordJournal.of(data.storage()).writesSchemas())
+        if (work.isPresent())
             data.put(
                     change,
                     SweepHistory.FILES + history.works.size(),

@@ -13,7 +13,6 @@ import io.mobula.run.asset.VersionReport;
 import io.mobula.run.cache.SharedCache;
 import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.ArtifactStore.StoredKey;
@@ -81,8 +80,8 @@ class PruneRulesTest {
         byte[] today =
                 RecordCodec.bytes(new StoredVersion("a", report, 0, Optional.empty(), Optional.empty(), Map.of()));
         List<StoredKey> all = List.of(blob(1, OLD), blob(2, OLD), blob(3, OLD), blob(4, OLD));
-        for (byte[] record : List.of(today, EarlierRecords.get().toEarlier(today)))
-            assertEquals(new Decision(all.subList(0, 3), all.subList(3, 4)), RULES.decide(all, namedIn(record)));
+
+        assertEquals(new Decision(all.subList(0, 3), all.subList(3, 4)), RULES.decide(all, namedIn(today)));
     }
 
     @Test

@@ -1,10 +1,8 @@
 package io.mobula.workflow.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.workflow.folder.StoreUsers.JournalId;
 import org.junit.jupiter.api.Test;
@@ -14,6 +12,5 @@ class StoreUsersTest {
     void earlierReleasesHaveTheIdOfAJournalAsPlainText() {
         var id = new JournalId("0a1b2c3d4e5f60718293a4b5c6d7e8f9");
         assertEquals(id, RecordCodec.read(id.id().getBytes(UTF_8), JournalId.class));
-        assertArrayEquals(id.id().getBytes(UTF_8), EarlierRecords.get().toEarlier(RecordCodec.bytes(id)));
     }
 }

@@ -1,6 +1,6 @@
 package io.mobula.notification.lineage.exec;
 
-import static io.mobula.run.earlier.EarlierBytes.assertTranslates;
+import static io.mobula.run.earlier.EarlierBytes.assertReads;
 
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -11,15 +11,15 @@ class LineageFormatsTest {
     void theTargetKeepsItsBytes() {
         var file = new Destination("a", true, "n", Optional.of("k"), Optional.of("c"));
         var progress = new LineageStore.Progress(1, 2, 3, Optional.of("r"), Optional.of(""));
-        assertTranslates("01 0161 01 016e 01016b 010163  01 02 03 010172 0100", new LineageStore.State(file, progress));
+        assertReads("01 0161 01 016e 01016b 010163  01 02 03 010172 0100", new LineageStore.State(file, progress));
         var server = new Destination("a", false, "n", Optional.empty(), Optional.empty());
         var none = new LineageStore.Progress(0, 0, 0, Optional.empty(), Optional.empty());
-        assertTranslates("01 0161 00 016e 00 00  00 00 00 00 00", new LineageStore.State(server, none));
+        assertReads("01 0161 00 016e 00 00  00 00 00 00 00", new LineageStore.State(server, none));
     }
 
     @Test
     void theMarkOfARunKeepsItsBytes() {
-        assertTranslates("01 01 feffffff0f 03 04 05", new RunMark(1, -2, 3, 4, 5));
-        assertTranslates("01 00 00 00 00 00", new RunMark(0, 0, 0, 0, 0));
+        assertReads("01 01 feffffff0f 03 04 05", new RunMark(1, -2, 3, 4, 5));
+        assertReads("01 00 00 00 00 00", new RunMark(0, 0, 0, 0, 0));
     }
 }
