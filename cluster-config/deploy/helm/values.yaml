@@ -1,4 +1,6 @@
 # The image from ../Dockerfile, in a registry that the cluster can reach. The default is mobula, tagged with the chart's version.
+# To change the release of Mobula, do not use `helm upgrade`. Make a backup, run `helm uninstall`, wait until the pods are
+# gone, and install again: see "Upgrades" in docs/deploy.md.
 image: ""
 imagePullSecrets: []
 
@@ -12,9 +14,9 @@ user: 10001
 
 # Longest time that a pod waits for its work to move before it stops.
 drainSeconds: 300
-# In an upgrade, the time for which a new pod must be ready before the next one stops.
+# In a `helm upgrade`, the time for which a new pod must be ready before the next one stops.
 settleSeconds: 60
-# Upgrades only the control nodes.
+# A `helm upgrade` replaces only the control nodes.
 holdWorkers: false
 
 # Further settings for all nodes, as in docs/configuration.md. Example: "jobs.kept = 20".

@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
+import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
+import io.mobula.serve.Serve;
+import io.mobula.workflow.Command;
 import io.mobula.workflow.Run;
+import io.mobula.workflow.Workflows;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,6 +97,65 @@ class LastReleaseProcessIT {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             finish(EarlierRun.start(mobula));
         }
+    }
+
+    @Test
+    void aRunningClusterIsUpgradedByACommandThatIsKilledOnce() throws Exception {
+        try (var cluster = TestCluster.start(folder, OLD, 2, "executor.spares=0", "api.port=0")) {
+            try {
+                startWork(Map.of("MOBULA_ADDRESS", cluster.nodes().getFirst().address()));
+
+                Process killed = programs.mobula(NEW, "cluster", "upgrade");
+                await(killed, () -> Files.exists(folder.resolve("backups")));
+                killed.destroyForcibly().waitFor();
+                assertEnds(0, "To go back", programs.mobula(NEW, "cluster", "upgrade"));
+
+                List<SupervisorState.Node> nodes = cluster.nodes();
+                assertEquals(
+                        List.of(2.0, 2.0),
+                        nodes.stream().map(SupervisorState.Node::cpus).toList());
+                assertEnds(0, "from this installation", programs.mobula(NEW, "cluster", "upgrade"));
+                assertEquals(nodes, cluster.nodes());
+                try (Mobula mobula = cluster.connect()) {
+                    finishWork(mobula);
+                }
+            } finally {
+                programs.close();
+                System.out.print(output(programs.mobula(NEW, "cluster", "down")));
+            }
+        }
+    }
+
+    private void startWork(Map<String, String> address) throws Exception {
+        setSecret();
+        assertEnds(0, "", oldProgram(address, EarlierRun.class));
+        assertEnds(0, "", oldProgram(address, KeptDeployment.class));
+        assertEnds(0, "", oldProgram(address, KeptKey.class, dir.resolve("tick").toString()));
+        assertEnds(0, "", oldProgram(address, EarlierWork.class, dir.toString()));
+        assertEnds(0, "approval", programs.mobula(OLD, "apply", file));
+    }
+
+    private void finishWork(Mobula mobula) throws Exception {
+        KeptKey.assertTicksAndKeepsItsState(mobula, dir.resolve("tick"));
+        finish(Workflows.on(mobula).find("stored-1").orElseThrow());
+        try (Serve serve = Serve.on(mobula)) {
+            KeptDeployment.assertAnswersAndTakesAnUpdate(serve);
+        }
+        EarlierWork.finish(mobula, dir);
+        assertEquals(EarlierWork.ODD_RESULT, resultOf(mobula, "odd", "3"));
+        assertEquals(EarlierWork.engineRevision(), resultOf(mobula, "revision", "0"));
+
+        assertEnds(0, "approval-1", programs.mobula(NEW, "triggers", "fire", "approval.yearly"));
+        assertEnds(0, "", programs.mobula(NEW, "runs", "signal", "approval-1", "answer", "7"));
+        var report = (Command.Result)
+                Workflows.on(mobula).find("approval-1").orElseThrow().result(LIMIT);
+        assertEquals(FILE_RESULT + "\n", report.text());
+    }
+
+    /** Runs a workflow that {@link EarlierWork} has registered. */
+    private Object resultOf(Mobula mobula, String workflow, String input) throws Exception {
+        assertEnds(0, workflow + "-1", programs.mobula(NEW, "runs", "start", workflow, input));
+        return Workflows.on(mobula).find(workflow + "-1").orElseThrow().result(LIMIT);
     }
 
     private static void finish(Run<?> earlierRun) {

@@ -2,7 +2,6 @@ package io.mobula.cli;
 
 import io.mobula.cli.control.ControlCommand;
 import io.mobula.cli.control.RestartCommand;
-import io.mobula.cli.control.UpgradeCommand;
 import io.mobula.cli.kubernetes.OperatorCommand;
 import picocli.CommandLine.Command;
 
@@ -17,7 +16,7 @@ import picocli.CommandLine.Command;
             ClusterUp.class,
             ClusterStop.class,
             RestartCommand.class,
-            UpgradeCommand.class,
+            ClusterUpgrade.class,
             ControlCommand.class,
             OperatorCommand.class,
             ClusterBackup.class,

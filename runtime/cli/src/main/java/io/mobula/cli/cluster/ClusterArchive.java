@@ -37,6 +37,9 @@ import java.util.zip.ZipOutputStream;
 public final class ClusterArchive {
     private static final String FORMAT = "Mobula cluster backup, format 1";
 
+    /** The ending of the file that a killed backup leaves. */
+    static final String DRAFT_ENDING = ".unfinished";
+
     /**
      * The files and subfolders of a cluster's folder that belong in an archive. The settings come last, because their
      * presence marks a complete cluster.
@@ -73,7 +76,7 @@ public final class ClusterArchive {
             throw new CommandFailed("%s already exists. Choose another name for the backup.".formatted(target));
         try (var _ = SupervisorLock.tryTake(folder).orElseThrow(() -> running(folder))) {
             Map<String, Path> files = contents(folder);
-            Path draft = Files.createTempFile(target.toAbsolutePath().getParent(), "backup", ".unfinished");
+            Path draft = Files.createTempFile(target.toAbsolutePath().getParent(), "backup", DRAFT_ENDING);
             try {
                 write(files, draft);
                 return Files.size(Files.move(draft, target));

@@ -89,11 +89,6 @@ public final class ClusterRun {
         PerNodeSettings.warnings(base, plans.getFirst()).forEach(this::warn);
         if (base.tls().on()) MissingCertificates.make(folder, base, plans);
         Supervisor supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, line -> console.line("  " + line));
-        for (NodePlan plan : plans) {
-            var _ = Installation.takeRequest(folder, plan.name()); // left by an upgrade of an earlier run
-        }
-        supervisor.setUpgrades(before -> Installation.takeRequest(folder, before.name())
-                .map(next -> launch(base, next, before.name(), before.log())));
         var signal = new StopSignal(supervisor, console);
         if (request.lifetime() == UpRequest.Lifetime.UNTIL_STDIN_ENDS)
             ParentWatcher.onEnd(System.in, supervisor::requestStop);
@@ -104,7 +99,7 @@ public final class ClusterRun {
             supervisor.allowRestarts(RestartBudget.DEFAULT);
             folder.rememberSize(plans.size());
             new LastOptions(folder).save(request.cpusPerNode(), request.overrides());
-            SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids(), supervisor);
+            SupervisorState ready = state(Phase.READY, folder, plans, supervisor.pids());
             ready.write(folder);
             // On another thread, because this one must restart nodes meanwhile.
             Thread.ofPlatform().daemon().name("report").start(() -> stored.awaitAndReport(folder, ready, console));
@@ -122,18 +117,13 @@ public final class ClusterRun {
                 ConfigSources.ofProcess().withFile(folder.conf()).withOverrides(request.overrides()));
     }
 
-    private Supervisor.Launch launch(MobulaConfig base, Installation installation, String node, RollingLog log) {
+    private Supervisor.Launch launch(MobulaConfig base, String node) {
         List<String> arguments = new ArrayList<>(request.nodeArguments());
         arguments.addAll(List.of("--config", request.folder().nodeConf(node).toString(), "--until-stdin-ends"));
         for (String override : PerNodeSettings.without(request.overrides()))
             arguments.addAll(List.of("--set", override));
-        return new Supervisor.Launch(
-                        node,
-                        JvmCommand.node(base).nodeOf(installation).running(request.nodeMain(), arguments),
-                        log,
-                        installation.id(),
-                        "",
-                        false)
+        var log = new RollingLog(request.folder().nodeLog(node), RollingLog.MAX_FILE_BYTES);
+        return new Supervisor.Launch(node, JvmCommand.node(base).running(request.nodeMain(), arguments), log)
                 .with(base);
     }
 
@@ -154,15 +144,10 @@ public final class ClusterRun {
             int due = Math.min(plans.size(), Math.max(keepers + 1, seen + Supervisor.STARTS_TOGETHER));
             if (due > launched) {
                 supervisor.start(order.subList(launched, due).stream()
-                        .map(plan -> launch(
-                                base,
-                                Installation.ofThisProcess(),
-                                plan.name(),
-                                new RollingLog(folder.nodeLog(plan.name()), RollingLog.MAX_FILE_BYTES)))
+                        .map(plan -> launch(base, plan.name()))
                         .toList());
                 launched = due;
-                state(Phase.STARTING, folder, plans, supervisor.pids(), supervisor)
-                        .write(folder);
+                state(Phase.STARTING, folder, plans, supervisor.pids()).write(folder);
             }
             switch (supervisor.pump(POLL_EVERY)) {
                 case STOPPED -> {
@@ -233,8 +218,7 @@ public final class ClusterRun {
                     Map<String, Long> now = new HashMap<>(known); // a node that waits for its restart stays listed
                     now.putAll(supervisor.pids());
                     now.keySet().removeAll(supervisor.ends().keySet());
-                    if (!now.equals(known) && wrote(state(Phase.READY, folder, plans, now, supervisor), folder))
-                        known = now;
+                    if (!now.equals(known) && wrote(state(Phase.READY, folder, plans, now), folder)) known = now;
                 }
             }
         }
@@ -252,7 +236,7 @@ public final class ClusterRun {
     }
 
     private static SupervisorState state(
-            Phase phase, ClusterFolder folder, List<NodePlan> plans, Map<String, Long> pids, Supervisor supervisor) {
+            Phase phase, ClusterFolder folder, List<NodePlan> plans, Map<String, Long> pids) {
         List<SupervisorState.Node> nodes = plans.stream()
                 .filter(plan -> pids.containsKey(plan.name()))
                 .map(plan -> new SupervisorState.Node(
@@ -261,8 +245,7 @@ public final class ClusterRun {
                         plan.share().cpus(),
                         plan.keepsControlLog(),
                         pids.get(plan.name()),
-                        folder.nodeLog(plan.name()).toString(),
-                        supervisor.installation(plan.name())))
+                        folder.nodeLog(plan.name()).toString()))
                 .toList();
         return new SupervisorState(
                 ProcessHandle.current().pid(), phase, plans.getFirst().address(), nodes);

@@ -1,8 +1,6 @@
 package io.mobula.cli.cluster;
 
-import io.mobula.api.spi.AtomicFile;
 import io.mobula.cli.text.Console;
-import io.mobula.cli.text.FileErrors;
 import io.mobula.config.ConfigInvalidException;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
@@ -11,22 +9,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Main class of the process that keeps the node of a host running, with the rules of a cluster on one machine. Its
  * working folder has the node's settings, and its arguments are the node's main class and name.
  *
- * <p>Later releases read and write its files over SSH, so their meaning must stay.
+ * <p>{@code mobula cluster upgrade} reads its files over SSH, so their meaning must stay.
  */
 public final class HostSupervisor {
     public static final String SETTINGS = "node.conf";
-
-    /** The file that names the {@link Installation} from which the node runs. */
-    public static final String INSTALLATION = "installation";
 
     /** The file that exists once the node has joined its cluster. */
     private static final String JOINED = "joined";
@@ -34,7 +26,6 @@ public final class HostSupervisor {
     private static final Duration POLL_EVERY = Duration.ofMillis(100);
 
     private final ClusterFolder folder = new ClusterFolder(Path.of(""));
-    private final Map<String, Installation> installationsById = new HashMap<>();
     private final String nodeMain;
     private final String node;
     private final Console console;
@@ -62,10 +53,8 @@ public final class HostSupervisor {
     private void run() throws IOException, InterruptedException {
         try (var _ = new StopSignal(supervisor, console);
                 var _ = SupervisorLock.take(folder)) {
-            var _ = Installation.takeRequest(folder, node); // left by an upgrade of an earlier run
-            Installation first = Installation.read(file(INSTALLATION)).orElseThrow();
-            supervisor.setUpgrades(this::changedLaunch);
-            supervisor.start(List.of(launch(first, new RollingLog(folder.nodeLog(node), RollingLog.MAX_FILE_BYTES))));
+            supervisor.setBeforeRestart(this::withPresentSettings);
+            supervisor.start(List.of(launch(new RollingLog(folder.nodeLog(node), RollingLog.MAX_FILE_BYTES))));
             if (awaitJoin()) watch();
             JobProcesses.awaitEnd(config.node().dataDir(), ClusterRun.JOBS_GRACE);
         }
@@ -85,34 +74,25 @@ public final class HostSupervisor {
 
     private void watch() throws InterruptedException {
         supervisor.allowRestarts(RestartBudget.DEFAULT);
-        while (supervisor.pump(Duration.ofMinutes(1)) == Supervisor.Condition.WATCHING) {
-            Installation present = installationsById.get(supervisor.installation(node));
-            try {
-                if (!Installation.read(file(INSTALLATION)).equals(Optional.of(present)))
-                    AtomicFile.at(file(INSTALLATION)).write(present.text());
-            } catch (IOException full) { // the node goes on, and the next round tries again
-                console.line("Cannot write " + file(INSTALLATION) + ": " + FileErrors.reason(full));
-            }
-        }
+        Supervisor.Condition condition;
+        do {
+            condition = supervisor.pump(Duration.ofMinutes(1));
+        } while (condition == Supervisor.Condition.WATCHING);
     }
 
-    /** The node's next start, if an upgrade or a setting such as {@code node.heap} has changed its command. */
-    private Optional<Supervisor.Launch> changedLaunch(Supervisor.Launch before) {
+    /** A setting such as {@code node.heap} may have changed the node's command. */
+    private Supervisor.Launch withPresentSettings(Supervisor.Launch last) {
         try {
             config = readSettings();
-        } catch (ConfigInvalidException invalid) { // the node decides, because its release may know more settings
+        } catch (ConfigInvalidException invalid) { // the node reports it too, in its own log
             console.line("The JVM of " + node + " keeps its flags: " + invalid.getMessage());
         }
-        Installation next = Installation.takeRequest(folder, node).orElse(installationsById.get(before.installation()));
-        return Optional.of(launch(next, before.log()))
-                .filter(launch -> !launch.command().equals(before.command()));
+        return launch(last.log()).after(last.endBefore());
     }
 
-    private Supervisor.Launch launch(Installation installation, RollingLog log) {
-        installationsById.put(installation.id(), installation);
+    private Supervisor.Launch launch(RollingLog log) {
         List<String> arguments = List.of("--config", file(SETTINGS).toString(), "--until-stdin-ends");
-        List<String> command = JvmCommand.node(config).nodeOf(installation).running(nodeMain, arguments);
-        return new Supervisor.Launch(node, command, log, installation.id(), "", false);
+        return new Supervisor.Launch(node, JvmCommand.node(config).running(nodeMain, arguments), log);
     }
 
     private MobulaConfig readSettings() {

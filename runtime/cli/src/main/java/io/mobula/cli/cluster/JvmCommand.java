@@ -107,13 +107,6 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
         return ofThisJava(classPath, Cache.COMMAND, flags);
     }
 
-    /** The command for a node with the same flags, from this installation. */
-    JvmCommand nodeOf(Installation other) {
-        List<String> kept = new ArrayList<>(flags);
-        if (!other.java().equals(java)) kept.remove(CompilerFlags.FOR_JAVA_25);
-        return new JvmCommand(other.java(), other.classPath(), Cache.NODE.beside(other.classPath()), kept);
-    }
-
     /** The complete command line for a main class and its arguments. */
     public List<String> running(String mainClass, List<String> arguments) {
         List<String> command = new ArrayList<>();

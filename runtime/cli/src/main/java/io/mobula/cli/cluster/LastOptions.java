@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The {@code --cpus} and {@code --set} of a cluster's last start, which the next start keeps. One that forgot them could
  * drop a protection, such as {@code tls.mode}.
  *
  * <p>The file of the settings has a line {@code KEY=VALUE} for each. A line has only the key if the value may hold a
- * password, or if an earlier release has written it.
+ * password.
  */
 public record LastOptions(ClusterFolder folder) {
     /** The name by which {@code --unset} forgets {@code --cpus}. */
@@ -32,11 +33,20 @@ public record LastOptions(ClusterFolder folder) {
         return others(given, unset).stream().filter(line -> line.contains("=")).toList();
     }
 
+    /** The kept settings, followed by the given ones. Fails if the value of a setting is neither kept nor given. */
+    public List<String> allSettings(List<String> given, List<String> unset) {
+        List<String> missing = unsaved(given, unset);
+        if (!missing.isEmpty())
+            throw new CommandFailed(
+                    "The last start had --set for %s, whose value was not saved. Give it again with --set, or forget it with --unset."
+                            .formatted(String.join(", ", missing)));
+        return Stream.concat(keptSettings(given, unset).stream(), given.stream())
+                .toList();
+    }
+
     /** Names the settings whose values are not kept, and that this start neither gives nor unsets. */
     public Optional<String> warning(List<String> given, List<String> unset) {
-        List<String> missing = others(given, unset).stream()
-                .filter(line -> !line.contains("="))
-                .toList();
+        List<String> missing = unsaved(given, unset);
         if (missing.isEmpty()) return Optional.empty();
         return Optional.of(ClusterRun.WARNING
                 + "this start lacks the last one's --set for %s, whose value was not saved. Give it again, or put it into %s."
@@ -60,6 +70,10 @@ public record LastOptions(ClusterFolder folder) {
                 .toList();
         write(SETTINGS, String.join("\n", lines));
         write(CPUS, cpus.isPresent() ? cpus.getAsDouble() + "\n" : "");
+    }
+
+    private List<String> unsaved(List<String> given, List<String> unset) {
+        return others(given, unset).stream().filter(line -> !line.contains("=")).toList();
     }
 
     private List<String> others(List<String> given, List<String> unset) {

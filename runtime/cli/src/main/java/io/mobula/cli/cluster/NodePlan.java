@@ -48,6 +48,11 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
         return control.stream().anyMatch(peer -> peer.name().equals(name));
     }
 
+    /** The line of the settings file by which {@link LocalUpgrade} knows that this installation has written it. */
+    static String installationLine() {
+        return "# installation: " + Installation.ofThisProcess().id();
+    }
+
     /** The text of the node's settings file, which includes the cluster's settings and overrides them. */
     String confText() {
         StringBuilder peers = new StringBuilder();
@@ -56,6 +61,7 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                 Locale.ROOT,
                 """
                 # Written by `mobula cluster up` at every start. Put your own settings into ../cluster.conf.
+                %s
                 include "../cluster.conf"
                 mobula {
                   node {
@@ -78,6 +84,7 @@ record NodePlan(String name, String host, Ports ports, Share share, List<Control
                   }
                 }
                 """,
+                installationLine(),
                 name,
                 host,
                 ports.call(),

@@ -90,10 +90,6 @@ final class RollingLog implements AutoCloseable {
         return up;
     }
 
-    synchronized void forgetUp() {
-        up = false;
-    }
-
     synchronized List<String> lastLines() {
         return List.copyOf(last);
     }

@@ -11,12 +11,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Starts the nodes of a cluster, restarts a node that dies as long as its {@link RestartBudget} allows it and when {@link RestartPacing} says so, and stops all nodes at the end.
@@ -28,34 +27,27 @@ final class Supervisor {
      * How to start one node.
      *
      * @param log receives the output of the node
-     * @param installation see {@link Installation#id}
      * @param endBefore description of how the node's previous process ended; empty if there was none or it ended as intended
      * @param hidesGpus whether the machine's GPUs belong to another node
      */
-    record Launch(
-            String name,
-            List<String> command,
-            RollingLog log,
-            String installation,
-            String endBefore,
-            boolean hidesGpus) {
+    record Launch(String name, List<String> command, RollingLog log, String endBefore, boolean hidesGpus) {
         Launch {
             command = List.copyOf(command);
         }
 
         Launch(String name, List<String> command, RollingLog log) {
-            this(name, command, log, "", "", false);
+            this(name, command, log, "", false);
         }
 
         /** The same start, with the end of the previous process. */
         Launch after(String end) {
-            return new Launch(name, command, log, installation, end, hidesGpus);
+            return new Launch(name, command, log, end, hidesGpus);
         }
 
         /** Leaves the GPUs to the first node, unless the settings give each node its number. */
         Launch with(MobulaConfig config) {
             boolean hides = !name.equals("node-1") && !config.node().resources().containsKey(Resources.GPU);
-            return new Launch(name, command, log, installation, endBefore, hides);
+            return new Launch(name, command, log, endBefore, hides);
         }
     }
 
@@ -94,10 +86,7 @@ final class Supervisor {
     /** Nodes that wait for their restart, each with its time. */
     private final Map<String, Long> restartsNanos = new LinkedHashMap<>();
 
-    /** For each upgraded node, the start to return to if its first process from the new installation does not come up. */
-    private final Map<String, Launch> beforeUpgrade = new HashMap<>();
-
-    private Function<Launch, Optional<Launch>> upgrades = _ -> Optional.empty();
+    private UnaryOperator<Launch> beforeRestart = UnaryOperator.identity();
     private final RestartPacing pacing = new RestartPacing(STARTS_TOGETHER);
     private RestartBudget budget;
     private final LongSupplier nanoClock;
@@ -124,9 +113,9 @@ final class Supervisor {
         budgets.replaceAll((_, _) -> next);
     }
 
-    /** Sets the function that is asked before each restart of a node whether it should run from another installation. */
-    void setUpgrades(Function<Launch, Optional<Launch>> next) {
-        upgrades = next;
+    /** Sets the function that makes each restart of a node from its last start. */
+    void setBeforeRestart(UnaryOperator<Launch> next) {
+        beforeRestart = next;
     }
 
     /** Handles the next event, such as the end of a node. Waits for one at most this long. */
@@ -199,10 +188,6 @@ final class Supervisor {
         return pids;
     }
 
-    String installation(String node) {
-        return launches.get(node).installation();
-    }
-
     List<String> lastLines(String node) {
         return launches.get(node).log().lastLines();
     }
@@ -221,13 +206,6 @@ final class Supervisor {
     }
 
     private void decide(String node, int exitCode) {
-        Launch earlier = beforeUpgrade.remove(node);
-        if (earlier != null && !earlier.log().saidUp()) {
-            notices.accept("%s ended with %s before it was up, and returns to its earlier installation%s"
-                    .formatted(node, ExitCode.describe(exitCode), planRestart(node)));
-            launches.put(node, earlier);
-            return;
-        }
         switch (budgets.get(node).onExit(exitCode, nanoClock.getAsLong())) {
             case Decision.StartAgain _ -> {
                 notices.accept(node + " asked for a restart and is being restarted" + planRestart(node));
@@ -269,13 +247,7 @@ final class Supervisor {
     /** Starts a node again. If its process cannot be started, that counts as another failure of the node. */
     private void launchAgain(String node) {
         restartsNanos.remove(node);
-        Launch before = launches.get(node);
-        upgrades.apply(before).ifPresent(next -> {
-            notices.accept(node + " now runs from " + next.installation());
-            before.log().forgetUp();
-            beforeUpgrade.put(node, before);
-            launches.put(node, next);
-        });
+        launches.computeIfPresent(node, (_, last) -> beforeRestart.apply(last));
         try {
             launch(launches.get(node));
         } catch (CommandFailed failed) {

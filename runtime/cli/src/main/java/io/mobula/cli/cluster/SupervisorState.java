@@ -4,7 +4,6 @@ import io.mobula.api.spi.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,13 +20,7 @@ public record SupervisorState(long pid, Phase phase, String address, List<Node> 
         READY
     }
 
-    /** @param installation see {@link Installation#id}; empty if the supervisor's release cannot upgrade nodes */
-    public record Node(
-            String name, String address, double cpus, boolean control, long pid, String log, String installation) {
-        public Node {
-            installation = Objects.requireNonNullElse(installation, "");
-        }
-    }
+    public record Node(String name, String address, double cpus, boolean control, long pid, String log) {}
 
     private static final JsonMapper JSON = JsonMapper.shared();
 

@@ -1,6 +1,5 @@
 package io.mobula.cli.control;
 
-import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.TargetedCommand;
 import io.mobula.report.ClusterStatus;
 import java.time.Duration;
@@ -48,13 +47,8 @@ public final class RestartCommand extends TargetedCommand {
             nodes = List.of(new StatusPoller(services.status().get(), cluster.target()).require(only.get()));
         for (ClusterStatus.Node node : nodes) {
             restart.progress("Restarting " + node.name());
-            String release = restart.restart(node.name(), deadline).release();
-            console.line("  %s is back%s (%d of %d)"
-                    .formatted(
-                            node.name(),
-                            release.equals(node.release()) ? "" : " with release " + PrintableText.of(release),
-                            nodes.indexOf(node) + 1,
-                            nodes.size()));
+            restart.restart(node.name(), deadline);
+            console.line("  %s is back (%d of %d)".formatted(node.name(), nodes.indexOf(node) + 1, nodes.size()));
         }
         if (only.isEmpty()) console.line("All nodes were restarted.");
         return 0;

@@ -36,28 +36,24 @@ final class RollingRestart {
         this.console = console;
     }
 
-    ControlReport report() {
-        return control.report(poller.anyNode());
-    }
-
     /** The nodes in the order of their restart. The leader of the control log comes last, so that the log changes its leader only once. */
     List<ClusterStatus.Node> order() {
         List<ClusterStatus.Node> nodes = poller.status().nodes();
         if (nodes.size() == 1)
             throw new CommandFailed(
                     "The cluster has only one node, so nothing could run while it restarts. Add another node, or run `mobula cluster down`, then `mobula cluster up`.");
-        String leader = report().leader();
+        String leader = control.report(poller.anyNode()).leader();
         return nodes.stream()
                 .sorted(Comparator.comparing(node -> node.name().equals(leader)))
                 .toList();
     }
 
     /**
-     * Restarts a node, and waits until its replica is up to date and its actors live again. Returns its new status.
+     * Restarts a node, and waits until its replica is up to date and its actors live again.
      *
      * @param deadline the time for the node to finish or move its work
      */
-    ClusterStatus.Node restart(String name, Duration deadline) throws InterruptedException {
+    void restart(String name, Duration deadline) throws InterruptedException {
         ClusterStatus.Node before = poller.require(name);
         var returning = ReturningActors.on(name, actors.actors(poller.otherNode(name)));
         long drainEnd = System.nanoTime() + deadline.toNanos();
@@ -66,9 +62,8 @@ final class RollingRestart {
         String last = "";
         boolean seen = false;
         long reportedNanos = System.nanoTime();
-        Optional<ClusterStatus.Node> now;
         while (true) {
-            now = poller.node(name);
+            Optional<ClusterStatus.Node> now = poller.node(name);
             boolean answers = now.isPresent() && now.get().uptimeMillis() > 0;
             if (answers && now.get().incarnation() > before.incarnation()) break;
             // Before the deadline, a node that names nothing to wait for is about to stop.
@@ -93,7 +88,7 @@ final class RollingRestart {
         }
         while (true) {
             Optional<String> missing = returning.missing(actors.actors(poller.otherNode(name)));
-            if (missing.isEmpty()) return now.get();
+            if (missing.isEmpty()) return;
             failAfter(
                     end, name, "is back, but its actor " + PrintableText.of(missing.get()) + " has not started again");
             StatusPoller.pause();

@@ -59,6 +59,13 @@ final class HostSettings {
         return onHost;
     }
 
+    /** Whether the settings move a node's data out of the folder {@code data} in its host's folder. */
+    boolean movesData() {
+        MobulaConfig usual = MobulaConfig.load(ConfigSources.none());
+        return !given.node().dataDir().equals(usual.node().dataDir())
+                || !given.durable().folder().equals(usual.durable().folder());
+    }
+
     /** The ports for a new cluster. */
     Inventory.Ports ports() {
         var ports = new Inventory.Ports(

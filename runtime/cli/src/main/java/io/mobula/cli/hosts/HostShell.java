@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ final class HostShell {
     private static final String FUNCTIONS = readFunctions();
     private static final Pattern ANSWER = Pattern.compile("(?m)^mobula:([^=\\n]+)=(.*)$");
     private static final int CLUSTER_ID_LENGTH = 8;
+    private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
 
     private final HostEntry entry;
     private final SshConnection connection;
@@ -68,6 +70,10 @@ final class HostShell {
     HostFacts inspect() throws InterruptedException {
         Instant asked = Instant.now();
         return HostFacts.of(ask(List.of("inspect")), asked, Instant.now());
+    }
+
+    void stopNode() throws InterruptedException {
+        run(List.of("stop", Long.toString(STOP_LIMIT.toSeconds())));
     }
 
     /** Writes these texts to their paths. Returns whether a file has changed. */

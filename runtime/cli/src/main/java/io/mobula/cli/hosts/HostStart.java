@@ -14,6 +14,10 @@ import java.util.Optional;
 /** The steps that bring the node of one host up, in the order of the methods. A node that runs is left running. */
 final class HostStart {
     private static final String START_SCRIPT = "start";
+
+    /** The file that names the installation from which the node runs, or has run last. */
+    private static final String INSTALLATION = "installation";
+
     private static final String SHOWN_LOG_LINES = "5";
 
     private final HostShell shell;
@@ -67,7 +71,7 @@ final class HostStart {
         call.addAll(JvmCommand.small().flags());
         call.addAll(List.of(HostSupervisor.class.getName(), NodeMain.class.getName(), host.name()));
         String script = HostShell.script(facts.folder().toString(), List.of(call));
-        shell.put(Map.of(HostSupervisor.INSTALLATION, plan.installation().text(), START_SCRIPT, script));
+        shell.put(Map.of(INSTALLATION, plan.installation().text(), START_SCRIPT, script));
         shell.run(List.of("sh", START_SCRIPT));
     }
 
@@ -89,10 +93,18 @@ final class HostStart {
         return state == HostFacts.State.JOINED;
     }
 
+    boolean isStopped() {
+        return !facts.runs();
+    }
+
+    boolean runsAnotherBuild() {
+        return facts.runs() && !facts.installation().equals(Optional.of(plan.installation()));
+    }
+
     /** The command that the user must still run, because the node was left running. */
     Optional<String> advice() {
         if (!facts.runs()) return Optional.empty();
-        if (!facts.installation().equals(Optional.of(plan.installation())))
+        if (runsAnotherBuild())
             return Optional.of(
                     host.name()
                             + " runs another build of Mobula. `mobula cluster upgrade` gives it this one, and the present settings.");

@@ -4,13 +4,10 @@ import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
 import io.mobula.report.Counts;
-import java.time.Duration;
 import java.util.List;
 
 /** Carries out {@code mobula cluster down} for a cluster on hosts. The nodes' data stays on the hosts. */
 public record HostsDown(ClusterFolder folder, Inventory inventory, Console console) {
-    private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
-
     public void stopAll() throws InterruptedException {
         try (var group = new HostGroup(folder, inventory.entries())) {
             stop(group);
@@ -52,7 +49,7 @@ public record HostsDown(ClusterFolder folder, Inventory inventory, Console conso
 
     private static void stop(HostGroup group) throws InterruptedException {
         group.logIn();
-        group.each("stop the node", host -> host.run(List.of("stop", Long.toString(STOP_LIMIT.toSeconds()))));
+        group.each("stop the node", HostShell::stopNode);
         group.each("remove the node from the crontab", host -> host.run(List.of("at_boot", "no")));
     }
 }

@@ -92,6 +92,7 @@ public final class HostsUp {
         group.logIn();
         step(group, "use the host", host -> starts.put(host, new HostStart(host, installer, before)));
         var _ = before.with(hosts(group)); // refuses two names of one machine before the long copy
+        requireOneBuild();
         step(group, "copy Mobula", host -> starts.get(host).install());
         step(group, "open the node's ports", host -> starts.get(host).checkPorts(before.ports()));
         Inventory inventory = before.with(hosts(group));
@@ -99,6 +100,16 @@ public final class HostsUp {
         new LastOptions(folder).save(request.cpus(), request.overrides());
         inventory.write(folder);
         return inventory;
+    }
+
+    /** A node of a later release would migrate its data, and could then neither join the others nor go back. */
+    private void requireOneBuild() {
+        if (starts.values().stream().noneMatch(HostStart::isStopped)) return;
+        for (HostStart start : starts.values())
+            if (start.runsAnotherBuild())
+                throw new CommandFailed(
+                        "%s runs another build of Mobula, so no node was started. Use the `mobula` of that build, or first run `mobula cluster upgrade`."
+                                .formatted(start.host().name()));
     }
 
     private void start(HostGroup group, Inventory inventory) throws InterruptedException {

@@ -61,7 +61,7 @@ link_bundle() {
   done
 }
 
-# keep_bundles NAME...: deletes unfinished copies, and the other bundles from which neither node nor supervisor runs.
+# keep_bundles NAME...: deletes unfinished copies, and the other bundles from which the node does not run.
 keep_bundles() {
   for wanted; do link_bundle "$wanted"; done
   used=$*
@@ -150,4 +150,17 @@ stop() {
     left=$((left - 1))
     sleep 1
   done
+}
+
+# back_up NAME: saves the control log, the journal and the durable values of a stopped node as backups/NAME.
+back_up() {
+  name=$1
+  set --
+  for part in data/control data/durable; do [ ! -d "$part" ] || set -- "$@" "$part"; done
+  [ $# -gt 0 ] || return 0
+  if ! (umask 077 && mkdir -p backups && tar -chzf backups/unfinished "$@" && sync backups/unfinished); then
+    rm -f backups/unfinished
+    fail "Cannot write a backup to $PWD/backups. Check that the disk is not full."
+  fi
+  mv backups/unfinished "backups/$name"
 }

@@ -21,7 +21,7 @@ class SupervisorStateTest {
                   {%1$s "name": "node-1", "address": "127.0.0.1:7401", "cpus": 2.5, "control": true, "pid": 42,
                    "log": "node-1.log", "installation": "c0ffee"}]}
                 """.formatted(later));
-        var node = new SupervisorState.Node("node-1", "127.0.0.1:7401", 2.5, true, 42, "node-1.log", "c0ffee");
+        var node = new SupervisorState.Node("node-1", "127.0.0.1:7401", 2.5, true, 42, "node-1.log");
         assertEquals(
                 Optional.of(new SupervisorState(41, SupervisorState.Phase.READY, "127.0.0.1:7400", List.of(node))),
                 SupervisorState.read(new ClusterFolder(folder)));

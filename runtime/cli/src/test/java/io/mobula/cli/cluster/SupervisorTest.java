@@ -8,10 +8,8 @@ import io.mobula.cli.cluster.Supervisor.Launch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,24 +39,15 @@ class SupervisorTest {
     }
 
     @Test
-    void aNodeThatDoesNotComeUpFromItsNewInstallationReturnsToTheOldOne() throws Exception {
-        var said = new ArrayList<String>();
-        var supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, said::add);
-        var requests = new ArrayDeque<>(List.of("exit 1"));
-        supervisor.setUpgrades(old -> Optional.ofNullable(requests.poll())
-                .map(script -> new Launch(old.name(), List.of("/bin/sh", "-c", script), old.log(), "new", "", false)));
+    void aRestartCanHaveAnotherCommand() throws Exception {
+        var supervisor = new Supervisor(RestartBudget.NONE, System::nanoTime, _ -> {});
         Path ran = dir.resolve("ran");
-        String restartsOnce =
-                "echo '%s'; [ -e %s ] && exit 0; touch %s; exit 75".formatted(ClusterRun.NODE_IS_UP, ran, ran);
+        supervisor.setBeforeRestart(last -> new Launch(last.name(), List.of("touch", ran.toString()), last.log()));
         try {
-            supervisor.start(List.of(launch("node-1", "/bin/sh", "-c", restartsOnce)));
+            supervisor.start(List.of(launch("node-1", "/bin/sh", "-c", "exit 75")));
             while (supervisor.ends().isEmpty()) supervisor.pump(Duration.ofSeconds(60));
 
-            assertEquals("node-1 now runs from new", said.get(1));
-            assertTrue(
-                    said.get(2).contains("before it was up, and returns to its earlier installation"), said.toString());
-            assertEquals("node-1 was asked to stop and has stopped", said.get(3));
-            assertEquals("", supervisor.installation("node-1"));
+            assertTrue(Files.exists(ran));
         } finally {
             supervisor.stopAll();
         }

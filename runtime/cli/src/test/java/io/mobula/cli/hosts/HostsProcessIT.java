@@ -118,26 +118,31 @@ class HostsProcessIT {
 
     @Test
     @Order(6)
-    void anUpgradeTakesNoNodeWhileAControlNodeIsDown() throws IOException {
+    void noNodeStartsBesideThoseOfAnotherBuild() throws IOException {
         lab.succeeds(
                 "mkdir next; cd $PRODUCT; cp -r --parents mobula bin/common.sh bin/find-jdk bin/warm.sh dist/lib ~/next");
         lab.succeeds("ssh b 'kill $(cut -d \" \" -f 1 .mobula-hosts/*/b/process)'");
         lab.await("mobula status | grep 'host b is not in the cluster'");
 
-        lab.fails("next/mobula cluster upgrade", "b does not answer, so no node was upgraded");
+        lab.fails("next/mobula cluster up", "runs another build of Mobula, so no node was started");
 
         lab.succeeds("ssh b 'sh .mobula-hosts/*/b/start'; mobula cluster up --wait 0s", "3 nodes");
     }
 
     @Test
     @Order(7)
-    void aNodeReturnsFromABrokenReleaseAndTheUpgradeContinues() throws IOException {
+    void anUpgradeSavesEachHostAndContinuesAfterAFailedStart() throws IOException {
         lab.fails(
                 "mv next/dist/lib/pekko-cluster_* .; next/mobula cluster upgrade",
-                "runs from its earlier installation again");
+                "To go back",
+                "could not start the node");
+        lab.succeeds("tar -tzf $LAB/a/home/ada/.mobula-hosts/*/a/backups/before-upgrade-*", "data/control/");
 
         lab.succeeds(
-                "mv pekko-cluster_* next/dist/lib; next/mobula cluster upgrade", "(3 of 3)", "All nodes run release");
+                "mv pekko-cluster_* next/dist/lib; next/mobula cluster upgrade",
+                "Mobula is up: 3 nodes",
+                "from this installation");
+        lab.succeeds("grep -q Xmx700m /proc/$(" + pidOfNode("b") + ")/cmdline");
         lab.succeeds("mobula cluster up --wait 0s", "a runs another build");
     }
 
