@@ -35,8 +35,6 @@ class Connection:
     """The `ProgramSettings` of a program. A worker has none."""
     project_top: str | None = None
     """The top of the folder in which a worker works."""
-    has_upgraded_nodes = False
-    """Whether all nodes are known to read the options and arguments that keys have had since protocol version 7."""
     has_sent_to_keys = False
     """Whether a program may have sends to wait for at its end."""
 

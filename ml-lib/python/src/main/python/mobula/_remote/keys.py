@@ -17,7 +17,6 @@ from mobula._remote.options import Given
 from mobula._remote.program import current
 from mobula._remote.refs import ObjectRef
 
-_FAULTS_SINCE_PROTOCOL = 7
 _PLAIN_OPTIONS = {"where": "where", "max_attempts": "attempts", "max_memory": "maxBytes"}
 _TIME_OPTIONS = {"sleep_after": "sleepNanos", "call_timeout": "timeoutNanos"}
 
@@ -50,8 +49,6 @@ class ActorsByKey(Constant):
         """
         _check_class(kind, args, kwargs)
         connection, given = current(), self._given
-        if "max_memory" in given and not _are_nodes_upgraded():
-            raise ValueError("Some nodes run an earlier release, whose keys have no max_memory. Upgrade all nodes")
         own = {"type": actors.type_of(kind), "variables": options.variables(given)}
         plain = {sent: given[name] for name, sent in _PLAIN_OPTIONS.items() if name in given}
         times = {sent: options.nanos(name, given[name]) for name, sent in _TIME_OPTIONS.items() if name in given}
@@ -93,14 +90,6 @@ class ActorsByKey(Constant):
 
     def _ask(self, question: str, *arguments: object, turn: int | None = None) -> Any:
         return current().ask(question, self.namespace, self.name, *arguments, turn=turn)
-
-
-def _are_nodes_upgraded() -> bool:
-    connection = current()
-    connection.has_upgraded_nodes = connection.has_upgraded_nodes or connection.ask(
-        "has_protocol", _FAULTS_SINCE_PROTOCOL
-    )
-    return connection.has_upgraded_nodes
 
 
 def _check_class(kind: Any, args: tuple[Any, ...], kwargs: dict[str, Any]) -> None:
@@ -154,7 +143,7 @@ class KeyMethod(Constant):
         return ObjectRefGenerator(self._call(options.STREAM, args, kwargs))
 
     def _call(self, results: int, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-        if (values := key_arguments.wrapped([*args, *kwargs.values()])) and _are_nodes_upgraded():
+        if values := key_arguments.wrapped([*args, *kwargs.values()]):
             args, kwargs = tuple(values[: len(args)]), dict(zip(kwargs, values[len(args) :], strict=True))
         packed, dependencies = calls.Arguments(list(args), kwargs, None).pack(self._name)
         call = self._key, self._name, results, packed, Objects(dependencies)

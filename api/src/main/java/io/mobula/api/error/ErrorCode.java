@@ -270,7 +270,7 @@ public enum ErrorCode {
     /** The address belongs to another cluster. Remedy: Compare {@code MOBULA_ADDRESS} and {@code MOBULA_DIR}. */
     CLUSTER_MISMATCH(ConnectionException.class),
     /**
-     * A node or program is too old or too new for the cluster, or a feature needs a newer protocol version. Remedy: See
+     * A node or program has another version than the cluster, or a node's data is newer than the node. Remedy: See
      * <a href="{@docRoot}/../compatibility.html#upgrades">upgrades</a>.
      */
     VERSION_MISMATCH(ConnectionException.class),

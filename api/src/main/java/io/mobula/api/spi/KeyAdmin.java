@@ -169,12 +169,8 @@ public interface KeyAdmin {
     /** Empty if the key has no state. This neither wakes the key nor waits for its calls. */
     Optional<Key> inspect(Name name, String key);
 
-    /**
-     * The activity of one key, or of all. A key without a state may have some, too.
-     *
-     * @return empty while some nodes run a release that cannot tell
-     */
-    Optional<Activity> activity(Name name, Optional<String> key);
+    /** The activity of one key, or of all. A key without a state may have some, too. */
+    Activity activity(Name name, Optional<String> key);
 
     /** Interrupts the key's running call, whose changes are then undone. Returns false if it runs none. */
     boolean interrupt(Name name, String key);

@@ -21,10 +21,7 @@ public record Projects(Journal whole) {
     public static final String PREFIX = ProjectJournal.CLUSTER_FOLDER + "project/";
     public static final int MAX_PROJECTS = 1_000;
 
-    /** The protocol version from which nodes know projects. */
-    public static final int PROTOCOL = 5;
-
-    /** Begins the reason in each message about work that waits or fails for a quota of CPUs or GPUs. Earlier releases search for it. */
+    /** Begins the reason in each message about work that waits or fails for a quota of CPUs or GPUs. */
     public static final String QUOTA_REASON = "the quota of project ";
 
     private static final int MAX_NAMES_IN_MESSAGE = 50;
@@ -77,15 +74,6 @@ public record Projects(Journal whole) {
                 ErrorCode.PROJECT_UNKNOWN,
                 "There is no project %s. The projects are: %s. Choose one of them, or run `mobula project create %s`"
                         .formatted(name, names, name),
-                null);
-    }
-
-    /** The refusal of a cluster that does not speak {@link #PROTOCOL} yet. */
-    public static ConnectionException upgradeNeeded() {
-        return new ConnectionException(
-                ErrorCode.VERSION_MISMATCH,
-                "Projects need protocol version " + PROTOCOL
-                        + ", and some nodes run an earlier release. Finish the upgrade",
                 null);
     }
 

@@ -168,9 +168,7 @@ final class FaultyBank {
         var keys = new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, name);
         return await(
                         "the payer's shard answers",
-                        () -> KeyAdmin.of(mobula)
-                                .activity(keys, Optional.of("payer"))
-                                .orElseThrow(),
+                        () -> KeyAdmin.of(mobula).activity(keys, Optional.of("payer")),
                         activity -> activity.silentShards() == 0)
                 .failed();
     }

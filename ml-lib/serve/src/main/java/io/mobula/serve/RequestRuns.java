@@ -1,10 +1,8 @@
 package io.mobula.serve;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SubmitLimit;
 import io.mobula.run.RunClient;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.endpoint.SubmittedRequests;
 import io.mobula.serve.http.Answer;
@@ -46,9 +44,6 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestRuns.class);
     private static final Pattern ID = Pattern.compile("[0-9a-f]{32}");
 
-    /** A step on a node of an earlier release would fail the run. */
-    private static final int SINCE_PROTOCOL = EarlierRecords.SCHEMAS_SINCE_PROTOCOL;
-
     private final Mobula mobula;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(SubmitLimit.exempt(
             Thread.ofVirtual().name("mobula-serve-submitted-", 0).factory()));
@@ -75,8 +70,6 @@ final class RequestRuns implements SubmittedRequests, AutoCloseable {
     }
 
     private Answer start(ServedDeployment deployment, SubmittedRequest submitted, Duration patience) {
-        if (!RunStorage.of(mobula).hasProtocol(SINCE_PROTOCOL))
-            return Answer.unavailable("Requests can be submitted when all nodes of the cluster are upgraded");
         AtomicInteger count = open.computeIfAbsent(deployment.name(), _ -> new AtomicInteger());
         String id = UUID.randomUUID().toString().replace("-", "");
         Run<Answer> run;

@@ -52,9 +52,6 @@ import org.slf4j.LoggerFactory;
 final class RolloutRuns implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RolloutRuns.class);
 
-    /** A step on a node of an earlier release would fail the run. */
-    private static final int SINCE_PROTOCOL = 5;
-
     /** Begins the id of each signal that reports a promotion. */
     private static final String REPORT = "mobula.promoted-";
 
@@ -205,8 +202,6 @@ final class RolloutRuns implements AutoCloseable {
         long ordinal = versions.ordinal(version);
         boolean isCandidate = isCandidate(version);
         write(() -> {
-            if (!RunStorage.of(mobula).hasProtocol(SINCE_PROTOCOL))
-                throw new IllegalStateException("they start when all nodes are upgraded");
             String controller =
                     mobula.find(Controller.class, Controller.NAME).orElseThrow().id();
             var input = new RolloutWorkflow.Version(controller, deployment, version, ordinal, isCandidate);

@@ -193,7 +193,7 @@ final class RankWorker implements Worker {
         var time = new TimeShares(computeNanos, collectiveNanos, checkpointNanos, reportNanos);
         List<Long> rows = Stream.concat(batchedRows.report().stream(), sharedRows.report().stream())
                 .toList();
-        boolean mayMove = hasRead && value.isPresent() && new Drains(mobula).wantMoves();
+        boolean mayMove = hasRead && value.isPresent() && new Drains(mobula).wantCheckpoint();
         var report = new RankReport(
                 rank(),
                 step,

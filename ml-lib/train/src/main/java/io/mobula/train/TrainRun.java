@@ -108,7 +108,7 @@ final class TrainRun<R extends @Nullable Object> {
             Optional<Consumer<SeenFiles>> fingerprint) {
         this.journal = journal;
         this.fingerprint = fingerprint;
-        this.watched = fingerprint.flatMap(_ -> WorkFacts.textsToWatch(mobula, loop, TrainLoop.class));
+        this.watched = fingerprint.map(_ -> WorkFacts.textsToWatch(mobula, loop, TrainLoop.class));
         if (journal != null) reports.putAll(journal.earlier.reports());
         this.recording = new TrainRecording(name, settings, mode());
         this.mobula = mobula;

@@ -49,9 +49,6 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
     /** A host without tasks ends after this time, so that its node can be removed. */
     private static final Duration IDLE = Duration.ofSeconds(30);
 
-    /** Nodes with an earlier protocol lack the class of the hosts. */
-    private static final int SINCE_PROTOCOL = 5;
-
     private static final Logger LOG = LoggerFactory.getLogger(HostedTrials.class);
 
     private static final class Host {
@@ -99,8 +96,7 @@ final class HostedTrials<C, M> implements TrialRunner<C> {
 
     /** Uses hosts if the sweep of this lease can have them, and otherwise {@link OwnedTrials}. */
     static <C, M> Factory<C> orOwned(SweepSetup<C, M> setup, RunLease lease) {
-        boolean fits = lease.isDetached() && lease.data().storage().hasProtocol(SINCE_PROTOCOL);
-        return sweep -> fits ? new HostedTrials<>(setup, lease, sweep) : new OwnedTrials<>(setup, sweep);
+        return sweep -> lease.isDetached() ? new HostedTrials<>(setup, lease, sweep) : new OwnedTrials<>(setup, sweep);
     }
 
     @Override

@@ -343,7 +343,7 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     /** Code that has never asked for a checkpoint may be unable to continue from one. */
     private boolean mayMove(TrialCheckpoint checkpoint) {
-        return hasAsked && checkpoint instanceof TrialCheckpoint.State && drains.wantMoves();
+        return hasAsked && checkpoint instanceof TrialCheckpoint.State && drains.wantCheckpoint();
     }
 
     private TrialMessage.Reported repeated(TrialMessage.Reported report, TrialCheckpoint checkpoint) {

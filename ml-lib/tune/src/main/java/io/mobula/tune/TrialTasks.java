@@ -62,7 +62,7 @@ final class TrialTasks<C, M> {
         this.group =
                 options.workers > 1 ? Optional.of(new TrialGroup(sweep, options.workers, resources)) : Optional.empty();
         this.watched = options.resume || options.detached
-                ? WorkFacts.textsToWatch(setup.mobula(), trainable, Trainable.class)
+                ? Optional.of(WorkFacts.textsToWatch(setup.mobula(), trainable, Trainable.class))
                 : Optional.empty();
         this.inbox = inbox;
         // The sweep itself restarts failed trials. If the runtime repeated a task, it would continue from an old

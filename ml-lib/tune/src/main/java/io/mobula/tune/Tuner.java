@@ -5,10 +5,8 @@ import io.mobula.api.Fn;
 import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.run.progress.NamedMetric;
 import io.mobula.run.record.DryStart;
-import io.mobula.run.record.EarlierRecords;
 import io.mobula.tune.exec.LocalSweep;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.setup.PreparedTrainable;
@@ -376,11 +374,6 @@ public final class Tuner<C, M> {
         if (name.isBlank()) throw new IllegalArgumentException("The name of a sweep is blank");
         options.check();
         if (options.detached) checkDetached(mobula, name);
-        boolean needsThisRelease = options.space.isOpen() || options.isAsked || options.workers > 1;
-        if (needsThisRelease && !RunStorage.of(mobula).hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL))
-            throw new IllegalStateException(
-                    "Sweep " + name
-                            + " has an open space, several workers or no trainable, which some nodes do not know. Finish the upgrade first");
         var setup = new SweepSetup<>(mobula, name, trainable, options);
         if (options.resume || options.detached) return new SavedSweeps<>(mobula, name, options).start(setup);
         if (DryStart.isOn())

@@ -32,9 +32,7 @@ final class KeyRepairs {
 
         void print(Consumer<KeyActivityReport> part) {
             use(admin -> {
-                Activity activity = admin.activity(name(), Optional.empty())
-                        .orElseThrow(() -> new CommandFailed(
-                                "Some nodes run an earlier release, which cannot tell. Upgrade all nodes."));
+                Activity activity = admin.activity(name(), Optional.empty());
                 if (json) printJson(activity);
                 else part.accept(new KeyActivityReport(activity, console));
             });

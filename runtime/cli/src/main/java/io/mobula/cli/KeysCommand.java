@@ -156,7 +156,7 @@ final class KeysCommand extends Subcommand implements Runnable {
 
     @Command(name = "show", description = "Show the state, the calls and the failures of a key, without waking it.")
     static final class Show extends Action {
-        private record Details(@JsonUnwrapped KeyAdmin.@Nullable Key found, Optional<KeyAdmin.Activity> activity) {}
+        private record Details(@JsonUnwrapped KeyAdmin.@Nullable Key found, KeyAdmin.Activity activity) {}
 
         @Parameters(index = "0", paramLabel = "NAME", description = NAME)
         private String name;
@@ -171,12 +171,11 @@ final class KeysCommand extends Subcommand implements Runnable {
         public void run() {
             use(admin -> {
                 Optional<KeyAdmin.Key> found = admin.inspect(named(name), key);
-                Optional<KeyAdmin.Activity> activity = admin.activity(named(name), Optional.of(key));
+                KeyAdmin.Activity activity = admin.activity(named(name), Optional.of(key));
                 // A key without a state may be in its first call, or may have failed sends.
                 if (found.isEmpty()
-                        && activity.filter(some -> !some.busiest().isEmpty()
-                                        || !some.failed().isEmpty())
-                                .isEmpty()) throw unknown(named(name), key);
+                        && activity.busiest().isEmpty()
+                        && activity.failed().isEmpty()) throw unknown(named(name), key);
                 if (json) {
                     printJson(new Details(found.orElse(null), activity));
                     return;
@@ -185,7 +184,7 @@ final class KeysCommand extends Subcommand implements Runnable {
                         state -> KeysReport.key(named(name), state, console),
                         () -> say("Key '%s' of %s has no saved state."
                                 .formatted(key, named(name).text())));
-                activity.ifPresent(some -> new KeyActivityReport(some, console).ofOneKey());
+                new KeyActivityReport(activity, console).ofOneKey();
             });
         }
     }

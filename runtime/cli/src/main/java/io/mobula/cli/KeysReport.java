@@ -25,9 +25,7 @@ final class KeysReport {
     private KeysReport() {}
 
     static void summaries(
-            List<KeyAdmin.Summary> all,
-            Function<KeyAdmin.Name, Optional<KeyAdmin.Activity>> activities,
-            Console console) {
+            List<KeyAdmin.Summary> all, Function<KeyAdmin.Name, KeyAdmin.Activity> activities, Console console) {
         var table = new Table(
                 Column.word("NAME"),
                 Column.word("NAMESPACE"),
@@ -45,13 +43,15 @@ final class KeysReport {
                     Figures.bytes(each.sizeBytes()),
                     each.nodes().isEmpty() ? "-" : String.join(", ", each.nodes()),
                     each.remark()
-                            .or(() -> activities
-                                    .apply(new KeyAdmin.Name(each.namespace(), each.name()))
-                                    .map(activity -> activity.totals().failedWork())
-                                    .filter(count -> count > 0)
-                                    .map(KeyActivityReport::failedWork))
+                            .or(() -> failedWork(activities.apply(new KeyAdmin.Name(each.namespace(), each.name()))))
                             .orElse(""));
         table.print(console);
+    }
+
+    private static Optional<String> failedWork(KeyAdmin.Activity activity) {
+        return Optional.of(activity.totals().failedWork())
+                .filter(count -> count > 0)
+                .map(KeyActivityReport::failedWork);
     }
 
     static void key(KeyAdmin.Name name, KeyAdmin.Key key, Console console) {

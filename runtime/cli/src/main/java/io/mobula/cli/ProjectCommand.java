@@ -7,7 +7,6 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.ActorKiller;
@@ -75,7 +74,6 @@ final class ProjectCommand extends Subcommand implements Runnable {
         public Integer call() {
             try (Mobula session = connect()) {
                 RunStorage storage = RunStorage.of(session);
-                if (!storage.hasProtocol(Projects.PROTOCOL)) throw Projects.upgradeNeeded();
                 run(session, storage);
                 return Main.OK;
             } catch (IllegalArgumentException refused) {

@@ -40,7 +40,7 @@ abstract class CommandTests {
                     Optional.empty(),
                     "0.1.0",
                     List.of())),
-            List.of(new ClusterStatus.Driver("driver-7", "sweep", "left", 5_000, 2, "default")));
+            List.of(new ClusterStatus.Driver("driver-7", "sweep", "left", 5_000, "default")));
 
     final FakeJobs jobs = new FakeJobs();
     final StringWriter out = new StringWriter();

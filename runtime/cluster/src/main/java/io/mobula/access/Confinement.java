@@ -29,13 +29,6 @@ public record Confinement(String clusterToken, Map<ProjectName, Account> account
                 Optional.of(ProjectTokens.key(Token.of(clusterToken), project)));
     }
 
-    /** The rights of an executor whose driver is of an earlier release, and shows it the cluster's token. */
-    public Rights ofEarlierRelease(ProjectName project) {
-        return project.isDefault() && accounts.isEmpty()
-                ? new Rights(project, Optional.empty(), Optional.empty())
-                : of(project);
-    }
-
     @Override
     public String toString() {
         return "Confinement" + accounts;

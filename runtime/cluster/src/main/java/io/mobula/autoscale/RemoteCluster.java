@@ -66,12 +66,7 @@ public record RemoteCluster(Supplier<Address> nodes, Access access) implements S
 
     @Override
     public void offer(List<NodeOffer> offers) {
-        Address node = nodes.get();
-        if (OperationClient.operate(node, access, new Operation.Report(), TIMEOUT)
-                        .protocol()
-                >= NodeOffer.SINCE_PROTOCOL) {
-            var _ = OperationClient.operate(node, access, new Operation.Offer(offers), TIMEOUT);
-        }
+        operate(new Operation.Offer(offers));
     }
 
     private void operate(Operation operation) {

@@ -43,7 +43,7 @@ public final class BackupArchive implements Closeable {
     private BackupArchive(ZipFile zip) throws IOException {
         this.zip = zip;
         this.manifest = readManifest();
-        if (manifest.protocol() > ThisRelease.newestProtocol())
+        if (manifest.protocol() > ThisRelease.protocol())
             throw new IOException("it was written by the newer release " + PrintableText.of(manifest.release())
                     + ". Use that release");
         var contents = new Contents();

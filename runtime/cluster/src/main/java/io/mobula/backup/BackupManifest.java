@@ -9,7 +9,7 @@ import java.util.UUID;
  * The description of a backup, which is the last file of its archive.
  *
  * @param time the backup has everything that was acknowledged before this time
- * @param protocol the newest protocol version of the release that has written it
+ * @param protocol the protocol version of the release that has written it
  * @param tokenCheck recognizes the cluster's token, and does not reveal it
  * @param contents a hash of the names and the hashes of all other files
  * @param lostValues the number of values that no node had any more

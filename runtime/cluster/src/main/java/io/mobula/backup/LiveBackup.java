@@ -46,9 +46,6 @@ public final class LiveBackup implements AutoCloseable {
     /** @param session of an admin of the whole cluster */
     public LiveBackup(Mobula session) throws IOException {
         var storage = (ClusterRunStorage) RunStorage.of(session);
-        if (!storage.hasProtocol(JournalExport.SINCE_PROTOCOL))
-            throw new IOException(
-                    "some nodes run an earlier release. Finish the upgrade, or stop the cluster and add --stopped");
         durable = storage.services().store().durable();
         export = storage.services().journal().export();
         try {
@@ -85,7 +82,7 @@ public final class LiveBackup implements AutoCloseable {
                     cluster(),
                     time,
                     ThisRelease.name(),
-                    ThisRelease.newestProtocol(),
+                    ThisRelease.protocol(),
                     tokenCheck,
                     contents,
                     values,

@@ -49,7 +49,6 @@ public final class ControlService implements ControlSource {
         return new ControlReport(
                 done.leader(),
                 done.term(),
-                done.protocol(),
                 done.keepers().stream()
                         .map(keeper -> new ControlReport.Keeper(
                                 keeper.node(),

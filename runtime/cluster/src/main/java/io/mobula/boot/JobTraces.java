@@ -5,7 +5,6 @@ import io.mobula.cli.watch.WatchSource.JobTrace;
 import io.mobula.cli.watch.WatchSource.NodeWork;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.message.Demand;
-import io.mobula.report.JobHistory;
 import io.mobula.report.TaskBar;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
@@ -47,8 +46,6 @@ final class JobTraces {
     }
 
     private static Heard hear(WatchClient client, WatchAsk.Job ask) {
-        if (client.protocol() < WatchAsk.Job.SINCE_PROTOCOL)
-            return new Heard(new WatchAnswer.Job(JobHistory.NONE, List.of()), 0);
         return new Heard(client.ask(ask, Duration.ZERO, WatchAnswer.Job.class), NodeTrace.skewMicros(client));
     }
 }

@@ -168,7 +168,6 @@ public final class StatusService implements StatusSource {
                 driver.name(),
                 home.name(),
                 connected,
-                driver.protocol(),
                 driver.project().text());
     }
 }

@@ -22,7 +22,6 @@ import io.mobula.call.CallBackListener;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.SessionLimits;
-import io.mobula.call.VersionRange;
 import io.mobula.code.Manifest;
 import io.mobula.code.ShippedCode;
 import io.mobula.core.control.ClusterView;
@@ -154,7 +153,7 @@ public final class ClusterDriver implements AutoCloseable {
                 attachment.cluster(), target.access().token(), Optional.of(self), attachment.capability(), host);
         addresses = new ViewAddresses(settings.host(), attachment::follow, () -> Optional.of(attachment.home()));
         addresses.viewed(attachment.view());
-        Dialer dialer = target.access().withNames(addresses::nameAt).dialer(VersionRange.CURRENT, identity);
+        Dialer dialer = target.access().withNames(addresses::nameAt).dialer(identity);
         var listening = new Listening(submittedAs(), settings.output());
         output = new ClusterOutput(attachment, listening);
         store = settings.store().get();
@@ -181,10 +180,7 @@ public final class ClusterDriver implements AutoCloseable {
                 attachment.infeasibleGrace().toNanos(),
                 settings.lineageBytes());
         var connection = new NodeSessions.ClusterConnection(
-                "the cluster",
-                addresses::view,
-                this::traffic,
-                DirectoryClient.of(attachment::ask, attachment::follow, attachment::operate));
+                "the cluster", addresses::view, this::traffic, DirectoryClient.of(attachment::ask, attachment::follow));
         var share = new Share(self, attachment.jobShare());
         session = new DriverSession(core, share, links, stored, loader, settings.limits(), connection, this::close);
         reporter = Optional.of(new JobReporter(

@@ -12,7 +12,6 @@ import io.mobula.call.Address;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.Purpose;
-import io.mobula.call.VersionRange;
 import io.mobula.code.BlobSource;
 import io.mobula.code.Manifest;
 import io.mobula.link.BulkLinks;
@@ -73,8 +72,6 @@ public final class Submitter {
             return client.ask(request);
         } catch (ConnectionException lost) {
             if (lost.code() == ErrorCode.ACCESS_DENIED || lost.code() == ErrorCode.TOKEN_REFUSED) throw lost;
-            if (!client.takesRepeatedSubmissions())
-                throw mayHaveStarted("The job " + request.submission().name(), lost);
             return askAgain(request, timeout, lost);
         }
     }
@@ -84,7 +81,6 @@ public final class Submitter {
         ConnectionException last = lost;
         while (System.nanoTime() - endNanos < 0 && !Thread.currentThread().isInterrupted()) {
             try (SubmitClient client = SubmitClient.open(node, access, timeout)) {
-                if (!client.takesRepeatedSubmissions()) break;
                 return client.ask(request);
             } catch (ConnectionException again) {
                 last = again;
@@ -124,7 +120,7 @@ public final class Submitter {
                 Optional.of(BulkLinks.VISITOR),
                 capability,
                 Identity.Host.here("command-line"));
-        Dialer dialer = access.dialer(VersionRange.CURRENT, visitor);
+        Dialer dialer = access.dialer(visitor);
         var noObjects = new ServedData(new ObjectStore(Bytes.of(0)), code, Optional.empty());
         try (var peer = new BulkPeer(client.node(), noObjects, Submitter::lost, BulkPeer.RESUME_GRACE)) {
             peer.attach(

@@ -1,7 +1,6 @@
 package io.mobula.node;
 
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.Projects;
 import io.mobula.attach.client.PrintedSenders;
 import io.mobula.attach.message.ExecutorRegistration;
 import io.mobula.attach.message.LoanNotifier;
@@ -180,7 +179,6 @@ final class NodeAttachHost implements AttachHost {
     @Override
     public void checkProject(ProjectName project) {
         if (project.isDefault() || node.process().self().isExecutor()) return;
-        if (!node.process().directory().hasProtocol(Projects.PROTOCOL).join()) throw Projects.upgradeNeeded();
         node.projects().orElseThrow().check(project);
     }
 

@@ -21,7 +21,6 @@ import io.mobula.call.Listener;
 import io.mobula.call.ProjectTokens;
 import io.mobula.call.Purpose;
 import io.mobula.call.TlsAnswering;
-import io.mobula.call.VersionRange;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.control.ControlClient;
 import io.mobula.core.durable.CopyRules;
@@ -102,10 +101,7 @@ final class NodeServer implements AutoCloseable {
                 (channel, hello) -> attach.accept(channel, hello, gate.principalOf(hello)),
                 executors.map(_ -> peers.forwarder()));
         listener = Listener.open(
-                setup.place().sockets(),
-                VersionRange.CURRENT,
-                services,
-                setup.tls().map(own -> new TlsAnswering(own, peers.names())));
+                setup.place().sockets(), services, setup.tls().map(own -> new TlsAnswering(own, peers.names())));
     }
 
     /** A node with executors runs no code itself for those who lack the cluster's token. */

@@ -10,7 +10,6 @@ import io.mobula.call.Identity;
 import io.mobula.call.PeerNames;
 import io.mobula.call.TlsDialing;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
 import io.mobula.config.PortRange;
@@ -120,7 +119,7 @@ record NodeSetup(
     }
 
     private Dialer dialer(Identity identity, PeerNames peers) {
-        return new Dialer(VersionRange.CURRENT, identity, tls.map(own -> TlsDialing.ofNode(own, peers)));
+        return new Dialer(identity, tls.map(own -> TlsDialing.ofNode(own, peers)));
     }
 
     /** Admits processes that have the token of this cluster. */

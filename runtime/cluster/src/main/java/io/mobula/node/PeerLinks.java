@@ -11,10 +11,8 @@ import io.mobula.call.CallBacks;
 import io.mobula.call.Dialer;
 import io.mobula.call.Forwarder;
 import io.mobula.call.PeerNames;
-import io.mobula.call.Purpose;
 import io.mobula.call.SessionLimits;
 import io.mobula.call.TlsDialing;
-import io.mobula.call.VersionRange;
 import io.mobula.code.CodeStore;
 import io.mobula.config.CallConfig;
 import io.mobula.control.ControlClient;
@@ -129,11 +127,8 @@ final class PeerLinks implements AutoCloseable {
 
     /** Passes connections on to processes that their senders cannot reach. */
     Forwarder forwarder() {
-        var callBacks = new CallBacks((driver, wanted) -> {
-            if (control.hasProtocol(Purpose.CallBack.SINCE_PROTOCOL)) drivers.askToCallBack(driver, wanted);
-        });
-        return new Forwarder(
-                VersionRange.CURRENT, setup.tls().map(own -> TlsDialing.ofNode(own, names())), addresses, callBacks);
+        var callBacks = new CallBacks(drivers::askToCallBack);
+        return new Forwarder(setup.tls().map(own -> TlsDialing.ofNode(own, names())), addresses, callBacks);
     }
 
     void heard(ControlEvent event) {

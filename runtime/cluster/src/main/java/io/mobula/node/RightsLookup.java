@@ -1,7 +1,6 @@
 package io.mobula.node;
 
 import io.mobula.access.Confinement;
-import io.mobula.access.Confinement.Rights;
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.ProjectName;
@@ -32,10 +31,7 @@ record RightsLookup(ControlClient control, Confinement confinement) {
         try {
             JobSpec spec = control.job(job).toCompletableFuture().join();
             ProjectName project = spec.jobShare().project();
-            boolean hasEarlierDriver =
-                    !spec.knowsProjects() && !control.published().deaths().contains(job);
-            Rights rights = hasEarlierDriver ? confinement.ofEarlierRelease(project) : confinement.of(project);
-            return new JobOwner(rights, spec.tokenName());
+            return new JobOwner(confinement.of(project), spec.tokenName());
         } catch (CompletionException e) {
             throw new ConnectionException(
                     ErrorCode.CONTROL_UNAVAILABLE, "The control log did not describe " + job, e.getCause());

@@ -62,10 +62,7 @@ final class TaskHosting implements AutoCloseable {
 
         private NodeSessions.ClusterConnection sight() {
             return new NodeSessions.ClusterConnection(
-                    setup.name(),
-                    control::view,
-                    this::traffic,
-                    DirectoryClient.of(control::ask, control::follow, control::operate));
+                    setup.name(), control::view, this::traffic, DirectoryClient.of(control::ask, control::follow));
         }
 
         private Traffic traffic() {

@@ -201,12 +201,6 @@ abstract class JobRunStorage implements StateStorage {
     }
 
     @Override
-    public final boolean hasProtocol(int version) {
-        return isEmbedded()
-                || runtime.process().directory().hasProtocol(version).join();
-    }
-
-    @Override
     public final Optional<String> job() {
         return isEmbedded() ? Optional.empty() : Optional.of(runtime.job().toString());
     }

@@ -10,10 +10,7 @@ public sealed interface SubmitAsk {
      *
      * @param id the id for the job. If the node has this job already, it starts no second one. Empty: the node chooses
      */
-    record Submit(Submission submission, Optional<String> id) implements SubmitAsk {
-        /** Nodes of earlier protocol versions ignore the id. */
-        public static final int ID_SINCE_PROTOCOL = 5;
-    }
+    record Submit(Submission submission, Optional<String> id) implements SubmitAsk {}
 
     /** Lists this node's jobs, the latest first. Answered by {@link SubmitAnswer.Jobs}. */
     record List() implements SubmitAsk {}

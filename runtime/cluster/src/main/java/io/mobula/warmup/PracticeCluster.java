@@ -16,7 +16,6 @@ import io.mobula.call.Identity;
 import io.mobula.call.Listener;
 import io.mobula.call.SessionLimits;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ClusterInfo;
@@ -92,7 +91,7 @@ final class PracticeCluster implements AutoCloseable {
         var gate = new ClusterGate(id, token, new DriverGate(capabilities, HOST));
         var services =
                 new Listener.Services(gate, hostLinks.sessions(), PracticeCluster::refuse, PracticeCluster::refuse);
-        listener = Listener.open(sockets, VersionRange.CURRENT, services, Optional.empty());
+        listener = Listener.open(sockets, services, Optional.empty());
 
         SessionLinks driverLinks = links(DRIVER);
         driver = new DriverSession(
@@ -111,7 +110,7 @@ final class PracticeCluster implements AutoCloseable {
         var addresses = new ViewAddresses(NAME, _ -> {});
         addresses.viewed(view);
         var identity = new Identity(id, token, Optional.of(self), capabilities.of(self), Identity.Host.here(NAME));
-        var dialer = new Dialer(VersionRange.CURRENT, identity);
+        var dialer = new Dialer(identity);
         return new SessionLinks(self, dialer, new Reachability(self, addresses), SessionLimits.DEFAULT);
     }
 

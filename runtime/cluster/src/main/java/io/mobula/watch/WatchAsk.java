@@ -85,9 +85,7 @@ public sealed interface WatchAsk {
      *
      * @param job the driver's name
      */
-    record Job(String job, int most) implements WatchAsk {
-        public static final int SINCE_PROTOCOL = 7;
-    }
+    record Job(String job, int most) implements WatchAsk {}
 
     /** Asks which tasks and actors use the resources of a process. Answered by {@link WatchAnswer.ResourceUsers}. */
     record ResourceUsers() implements WatchAsk {}

@@ -16,8 +16,8 @@ sealed interface AgentCommand permits ToAgent, AgentCommand.Local {
     /** Starts to follow the job of this driver or executor (CTL-20). */
     record Follow(ProcessId process) implements Local {}
 
-    /** One more or one less part of this node needs the deaths of all jobs (CTL-22). */
-    record NeedAllDeaths(boolean begins) implements Local {}
+    /** From now on, this node needs the deaths of all jobs (CTL-22). */
+    record NeedAllDeaths() implements Local {}
 
     /** Sends a request to the leader until it is answered. */
     record Submit(PendingRequests.Pending pending) implements Local {}

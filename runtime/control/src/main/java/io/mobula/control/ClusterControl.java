@@ -9,7 +9,6 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.JobProgress;
-import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.PublishedState;
@@ -83,7 +82,8 @@ final class ClusterControl extends BaseControlClient {
         feed.subscribe(event -> {
             if (event instanceof ControlEvent.Died died) jobs.remove(died.process());
         });
-        plane.onFirstReplica(this::hearAllDeaths); // control nodes record the ends of all jobs as events
+        plane.onFirstReplica(() ->
+                agent.tell(new AgentCommand.NeedAllDeaths())); // control nodes record the ends of all jobs as events
     }
 
     @Override
@@ -133,7 +133,6 @@ final class ClusterControl extends BaseControlClient {
 
     @Override
     public CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
-        if (!hasProtocol(ToLeader.Ask.FindHome.SINCE_PROTOCOL)) return super.homeOf(driver);
         return ask(new ToLeader.Ask.FindHome(driver), OPERATION_LIMIT)
                 .thenApply(answer ->
                         answer instanceof ToAgent.Answer.Home(ProcessId node) ? Optional.of(node) : Optional.empty());
@@ -162,12 +161,6 @@ final class ClusterControl extends BaseControlClient {
     }
 
     @Override
-    public Runnable hearAllDeaths() {
-        agent.tell(new AgentCommand.NeedAllDeaths(true));
-        return () -> agent.tell(new AgentCommand.NeedAllDeaths(false));
-    }
-
-    @Override
     public CompletionStage<ClusterView> wholeView() {
         if (feed.hasAllJobs()) return CompletableFuture.completedFuture(view());
         return allJobs.executors().thenApply(executors -> view().with(executors));
@@ -176,16 +169,6 @@ final class ClusterControl extends BaseControlClient {
     @Override
     public CompletionStage<DirectoryView> wholeDirectory() {
         return allJobs.directory();
-    }
-
-    @Override
-    public boolean hasProtocol(int version) {
-        return feed.protocol() >= version;
-    }
-
-    @Override
-    public boolean followsDetachedJobs() {
-        return !hasProtocol(NamedValues.SINCE_PROTOCOL);
     }
 
     @Override

@@ -52,11 +52,6 @@ public interface ControlClient extends AutoCloseable {
         return true;
     }
 
-    /** Makes this node hear the deaths of all jobs, until the result is run. */
-    default Runnable hearAllDeaths() {
-        return () -> {};
-    }
-
     /** The view with the executors of all jobs. Asks the leader unless this process follows all jobs. */
     default CompletionStage<ClusterView> wholeView() {
         return CompletableFuture.completedFuture(view());
@@ -67,17 +62,7 @@ public interface ControlClient extends AutoCloseable {
         return CompletableFuture.completedFuture(published().directory());
     }
 
-    /** Whether a leader has told this node that the cluster has at least this protocol version. Leaders name only versions from 3 on. */
-    default boolean hasProtocol(int version) {
-        return false;
-    }
-
-    /** Whether this process follows all jobs with detached actors. If not, only the leader knows all named values. */
-    default boolean followsDetachedJobs() {
-        return true;
-    }
-
-    /** Asks the leader which of these copies the log names, and which values this node must keep (KEEP-7). Only for a node that does not {@linkplain #followsDetachedJobs know them all}. */
+    /** Asks the leader which of these copies the log names, and which values this node must keep (KEEP-7). */
     default CompletionStage<List<DurableValue>> namedValues(ValueQuestion question) {
         return CompletableFuture.failedFuture(new IllegalStateException(self() + " cannot ask a leader for values"));
     }
@@ -104,9 +89,8 @@ public interface ControlClient extends AutoCloseable {
 
     /** Asks the leader for the present home of a driver; empty if the driver is dead. Fails if no leader can tell. */
     default CompletionStage<Optional<ProcessId>> homeOf(ProcessId driver) {
-        String message =
-                "The home of " + driver + " cannot be looked up before protocol version 4. Finish the upgrade.";
-        return CompletableFuture.failedFuture(new ConnectionException(ErrorCode.VERSION_MISMATCH, message, null));
+        String message = self() + " cannot ask a leader for the home of " + driver;
+        return CompletableFuture.failedFuture(new ConnectionException(ErrorCode.CONTROL_UNAVAILABLE, message, null));
     }
 
     /** All jobs in the log, including those that only have detached actors left. */

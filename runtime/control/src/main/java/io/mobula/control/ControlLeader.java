@@ -12,7 +12,7 @@ import io.mobula.core.control.ControlState.ProcessStatus;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NodeUpdates;
-import io.mobula.core.control.ProtocolRules;
+import io.mobula.core.control.Release;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
@@ -185,7 +185,6 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         leadership.updateLead();
         leadership.decisions.suspected(setup.membership().unreachable());
         decide(leadership, leadership.decisions.tick(System.nanoTime()));
-        leadership.dueProtocolRise().ifPresent(rise -> decide(leadership, List.of(rise)));
         leadership
                 .offers
                 .due(leadership.state, System.nanoTime())
@@ -330,12 +329,7 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
             agent.tell(refusal.get());
             return;
         }
-        Optional<String> unfit = ProtocolRules.refusal(register.release(), ControlPlane.RELEASE, leadership.state);
-        if (unfit.isPresent()) {
-            LOG.warn("Refused {}: {}.", register, unfit.get());
-            agent.tell(new ToAgent.Rejected(ErrorCode.VERSION_MISMATCH, unfit.get()));
-            return;
-        }
+        if (refusesRelease(register.node().name(), register.release(), agent)) return;
         if (!founding(leadership).isEmpty()) {
             agent.tell(new ToAgent.NotLeading(own(), Optional.empty()));
             return;
@@ -361,12 +355,26 @@ final class ControlLeader extends AbstractBehavior<LeaderCommand> {
         });
     }
 
+    /** Tells a node with another protocol version that it is refused (CTL-21). Returns whether it is. */
+    private static boolean refusesRelease(String node, Release release, ActorRef<ToAgent> agent) {
+        if (release.protocol() == ControlPlane.RELEASE.protocol()) return false;
+        String reason = "it runs %s, but the leader runs %s. Give all nodes the same release"
+                .formatted(release.describe(), ControlPlane.RELEASE.describe());
+        LOG.warn("Refused node {}: {}.", node, reason);
+        agent.tell(new ToAgent.Rejected(ErrorCode.VERSION_MISMATCH, reason));
+        return true;
+    }
+
     /** True if the sender is a living process of this cluster. A dead or unknown sender is told so, and its message must be ignored. */
     private boolean admitted(Leadership leadership, UUID cluster, ProcessId process, ActorRef<ToAgent> agent) {
         ProcessStatus status =
                 cluster.equals(setup.cluster()) ? leadership.state.status(process) : ProcessStatus.UNKNOWN;
         switch (status) {
-            case ALIVE -> {}
+            case ALIVE -> {
+                // The node may have run on while the control nodes were upgraded.
+                ControlState.Member member = leadership.state.members().get(process);
+                if (member != null && refusesRelease(member.node().name(), member.release(), agent)) return false;
+            }
             case DEAD -> agent.tell(new ToAgent.DeclaredDead(process, "the control log lists it as dead"));
             case UNKNOWN ->
                 operators.confirmed(leadership, () -> {

@@ -4,7 +4,6 @@ import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
-import io.mobula.release.ThisRelease;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -31,7 +30,7 @@ public final class ControlMessageSizes {
     }
 
     public static int update(StateUpdate update) {
-        return MessageCodec.encode(new ToAgent.Update(LEAD, update, false, false, ThisRelease.newestProtocol()))
+        return MessageCodec.encode(new ToAgent.Update(LEAD, update, false, false))
                 .getSerializedSize();
     }
 }

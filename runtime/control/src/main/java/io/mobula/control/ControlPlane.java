@@ -36,8 +36,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Starts the control plane of a node: its replica of the control log, if it keeps one, and its Pekko membership. Closes both again if the node cannot join the cluster. */
 public final class ControlPlane {
-    static final Release RELEASE =
-            new Release(ThisRelease.name(), ThisRelease.oldestProtocol(), ThisRelease.newestProtocol());
+    static final Release RELEASE = new Release(ThisRelease.name(), ThisRelease.protocol());
 
     private static final Duration TLS_CHECK_INTERVAL = Duration.ofSeconds(5);
 
@@ -163,7 +162,7 @@ public final class ControlPlane {
                             + ". Correct the cluster id or the folder.";
             throw new ConnectionException(ErrorCode.CLUSTER_MISMATCH, message, null);
         }
-        ProtocolMark.requireReadable(place.folder(), RELEASE);
+        ProtocolMark.requireReadable(place.folder());
         ReplicaAgent.start(own, contacts.configured(), place.contact())
                 .ifPresent(start -> ReplicaAgent.open(own, start, joined));
         return cluster;

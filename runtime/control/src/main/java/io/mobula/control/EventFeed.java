@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -33,7 +32,6 @@ public final class EventFeed implements AutoCloseable {
     private volatile PublishedState latest = PublishedState.NOTHING;
 
     private volatile boolean hasAllJobs;
-    private final AtomicInteger protocol = new AtomicInteger();
 
     private static final class Listener {
         private final Consumer<ControlEvent> consumer;
@@ -70,15 +68,6 @@ public final class EventFeed implements AutoCloseable {
 
     void setHasAllJobs(boolean all) {
         hasAllJobs = all;
-    }
-
-    /** The highest protocol version that a leader has named in an update. */
-    int protocol() {
-        return protocol.get();
-    }
-
-    void raiseProtocol(int version) {
-        protocol.accumulateAndGet(version, Math::max);
     }
 
     boolean isDead(ProcessId process) {

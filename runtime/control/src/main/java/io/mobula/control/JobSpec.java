@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param name the driver's display name
  * @param home the node that the driver is connected to; it reports the driver's death
  * @param code hashes of the files in the job's class path
- * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
- * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, and under an earlier protocol
+ * @param tokenName the unique name of the driver's token; empty if a node has lent the credential
  * @param offersFiles whether executors ask the driver for its files
  */
 public record JobSpec(
@@ -21,22 +20,18 @@ public record JobSpec(
         ProcessId home,
         Manifest code,
         JobShare jobShare,
-        boolean knowsProjects,
         Optional<String> tokenName,
         boolean offersFiles) {
-    public static final int TOKEN_NAME_SINCE_PROTOCOL = 6;
-    public static final int FILES_SINCE_PROTOCOL = 7;
 
     public JobSpec(String name, ProcessId home, Manifest code, JobShare jobShare) {
-        this(name, home, code, jobShare, false, Optional.empty(), false);
+        this(name, home, code, jobShare, Optional.empty(), false);
     }
 
     public static JobSpec of(Job job) {
         var code = new Manifest(job.code().stream()
                 .map(part -> new Manifest.Entry(part.name(), part.sha256(), part.sizeBytes()))
                 .toList());
-        return new JobSpec(
-                job.name(), job.home(), code, job.jobShare(), job.knowsProjects(), job.tokenName(), job.offersFiles());
+        return new JobSpec(job.name(), job.home(), code, job.jobShare(), job.tokenName(), job.offersFiles());
     }
 
     public Job toLog() {
@@ -47,7 +42,6 @@ public record JobSpec(
                         .map(entry -> new Job.CodePart(entry.name(), entry.sha256(), entry.sizeBytes()))
                         .toList(),
                 jobShare,
-                knowsProjects,
                 tokenName,
                 offersFiles);
     }

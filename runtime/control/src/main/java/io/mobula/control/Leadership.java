@@ -2,14 +2,12 @@ package io.mobula.control;
 
 import io.mobula.control.log.ControlLog;
 import io.mobula.core.control.ClusterView;
-import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.DirectoryLeader;
 import io.mobula.core.control.LeaderDecisions;
 import io.mobula.core.control.NamedValues;
 import io.mobula.core.control.NodeUpdates;
 import io.mobula.core.control.OfferLeases;
-import io.mobula.core.control.ProtocolRules;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.id.ProcessId;
@@ -94,13 +92,7 @@ final class Leadership {
     }
 
     ToAgent.Update update(NodeUpdates.Delivery delivery) {
-        int protocol = state.protocol() < NamedValues.SINCE_PROTOCOL ? 0 : state.protocol();
-        return new ToAgent.Update(lead, delivery.update(), delivery.prompt(), updates.tellsAllJobs(), protocol);
-    }
-
-    /** The entry that raises the cluster's protocol version; empty if none is due. */
-    Optional<ControlEntry> dueProtocolRise() {
-        return ProtocolRules.rise(state, () -> replicas.allLive(state));
+        return new ToAgent.Update(lead, delivery.update(), delivery.prompt(), updates.tellsAllJobs());
     }
 
     boolean isOwn(Replica replica) {

@@ -84,7 +84,8 @@ final class LocalReplica implements AutoCloseable {
                 () -> {
                     StorageFolder opened = folder.orElseThrow();
                     if (start == LogSettings.Start.FOUND) opened.found();
-                    log = Optional.of(RatisLog.open(opened, settings, start, new ProtocolMark(opened.path(), inbox)));
+                    ProtocolMark.write(opened.path());
+                    log = Optional.of(RatisLog.open(opened, settings, start, inbox));
                     inbox.logOpened();
                     Threads.daemon("mobula-log-health").start(this::watchHealth);
                 },

@@ -19,7 +19,6 @@ import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.id.ProcessId;
 import io.mobula.wire.CommonProtos;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -56,7 +55,7 @@ final class MessageCodec {
                 if (!beat.follows().wanted().isEmpty())
                     inner.setWanted(UpdateCodec.processes(beat.follows().wanted()));
                 inner.setHasGaps(beat.follows().hasGaps());
-                beat.follows().allDeaths().ifPresent(inner::setAllDeaths);
+                inner.setNeedsAllDeaths(beat.follows().needsAllDeaths());
                 new TreeMap<>(beat.confirmations())
                         .forEach((process, index) -> inner.addConfirmations(ToLeaderProto.Confirmation.newBuilder()
                                 .setProcess(CommonProtos.process(process))
@@ -138,7 +137,7 @@ final class MessageCodec {
                                 jobs,
                                 UpdateCodec.processes(beat.getWanted()),
                                 beat.getHasGaps(),
-                                beat.hasAllDeaths() ? OptionalLong.of(beat.getAllDeaths()) : OptionalLong.empty()),
+                                beat.getNeedsAllDeaths()),
                         confirmations);
             }
             case REQUEST -> {
@@ -220,8 +219,7 @@ final class MessageCodec {
                         .setLead(encode(update.lead()))
                         .setChanges(UpdateCodec.encode(update.changes()))
                         .setPrompt(update.prompt())
-                        .setAllJobs(update.allJobs())
-                        .setProtocol(update.protocol()));
+                        .setAllJobs(update.allJobs()));
             case ToAgent.Answered answered -> {
                 var inner = ToAgentProto.Answered.newBuilder().setRequest(CommonProtos.id(answered.request()));
                 switch (answered.answer()) {
@@ -292,8 +290,7 @@ final class MessageCodec {
                         lead(proto.getUpdate().getLead()),
                         UpdateCodec.decode(proto.getUpdate().getChanges()),
                         proto.getUpdate().getPrompt(),
-                        proto.getUpdate().getAllJobs(),
-                        proto.getUpdate().getProtocol());
+                        proto.getUpdate().getAllJobs());
             case ANSWERED ->
                 new ToAgent.Answered(CommonProtos.id(proto.getAnswered().getRequest()), answer(proto.getAnswered()));
             case MESSAGE_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of message to an agent");

@@ -6,8 +6,6 @@ import io.mobula.api.error.SessionException;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
-import io.mobula.core.control.DeathSelection;
-import io.mobula.core.control.FollowReport;
 import io.mobula.core.control.FollowedJobs;
 import io.mobula.core.control.NodeConfirmations;
 import io.mobula.core.control.NodeDescription;
@@ -55,9 +53,6 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
 
     private Phase phase = new Phase.Joining();
     private PublishedState known = PublishedState.NOTHING;
-
-    /** The number of parts of this node that need the deaths of all jobs. */
-    private int needsOfAllDeaths;
 
     /**
      * The services and settings with which a node's agent starts.
@@ -135,10 +130,7 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
             case AgentCommand.Confirm confirm -> confirmations.confirmed(confirm.process(), confirm.index());
             case AgentCommand.Release release -> confirmations.remove(release.process());
             case AgentCommand.Follow(ProcessId process) -> publish(jobs.follow(known, process), false);
-            case AgentCommand.NeedAllDeaths(boolean begins) -> {
-                needsOfAllDeaths += begins ? 1 : -1;
-                publish(jobs.needAllDeaths(known, needsOfAllDeaths > 0), false);
-            }
+            case AgentCommand.NeedAllDeaths _ -> jobs.needAllDeaths();
             case AgentCommand.Submit submit -> submit(submit.pending());
             case AgentCommand.Quarantined quarantined -> {
                 boolean byControl = setup.contacts().all().stream()
@@ -241,7 +233,6 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
 
     private void learn(ToAgent.Update update) {
         setup.feed().setHasAllJobs(update.allJobs());
-        setup.feed().raiseProtocol(update.protocol());
         publish(jobs.learn(known, update.changes()), update.prompt());
     }
 
@@ -325,15 +316,10 @@ final class NodeAgent extends AbstractBehavior<AgentCommand> {
                         alive.cluster(),
                         pekkoMembership(),
                         known.progress(),
-                        followReport(),
+                        jobs.report(known),
                         confirmations.report()));
             case Phase.Leaving _, Phase.Over _ -> {}
         }
-    }
-
-    private FollowReport followReport() {
-        FollowReport report = jobs.report(known);
-        return setup.feed().protocol() >= DeathSelection.SINCE_PROTOCOL ? report : FollowReport.of(report.jobs());
     }
 
     /** Sends the requests that were not sent yet. Does nothing until the node is registered. */

@@ -46,7 +46,7 @@ final class OperationHandler {
 
     void operate(Leadership leadership, UUID request, Operation operation, Consumer<OperationAnswer> answer) {
         switch (operation) {
-            case Operation.Report _ -> confirmed(leadership, () -> reportAfterRise(leadership, answer));
+            case Operation.Report _ -> confirmed(leadership, () -> report(leadership, answer));
             case Operation.Change change ->
                 confirmed(leadership, () -> {
                     leadership.replicas.change(request, change, leadership.state, System.nanoTime(), answer);
@@ -70,13 +70,6 @@ final class OperationHandler {
     /** Runs the work after a majority has confirmed that this replica still leads. A leader that was replaced without noticing must not answer from its old state. */
     void confirmed(Leadership leadership, Runnable work) {
         after(leadership, leadership.log.confirm(), work);
-    }
-
-    /** Logs a due rise of the protocol version first. Otherwise a new cluster would report an old version until the next tick, and programs would refuse its features. */
-    private void reportAfterRise(Leadership leadership, Consumer<OperationAnswer> answer) {
-        leadership
-                .dueProtocolRise()
-                .ifPresentOrElse(rise -> log(leadership, rise, answer), () -> report(leadership, answer));
     }
 
     private static void report(Leadership leadership, Consumer<OperationAnswer> answer) {

@@ -11,7 +11,6 @@ import io.mobula.core.id.ProcessId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -118,18 +117,6 @@ final class ReplicaManager {
         var contacts = new LinkedHashSet<String>();
         for (Replica replica : log.status().group()) contacts.add(replica.contact());
         return contacts.containsAll(keepers);
-    }
-
-    /** Whether the node of every replica has joined the cluster. */
-    boolean allLive(ControlState state) {
-        var living = new HashSet<String>();
-        for (ControlState.Member member : state.members().values())
-            living.add(MembershipSystem.addressOf(member.member()));
-        List<Replica> group = log.status().group();
-        // A single replica may have no fixed port, and then no address to compare.
-        return group.size() == 1
-                ? living.contains(own)
-                : group.stream().allMatch(one -> living.contains(one.contact()));
     }
 
     /** Addresses of nodes that should get a replica and have not offered one yet. */
@@ -290,6 +277,6 @@ final class ReplicaManager {
                     leads ? status.applied() : follower.matched(),
                     leads ? 0 : follower.silentMillis()));
         }
-        return new OperationAnswer.Reported(names.getOrDefault(own, own), status.term(), state.protocol(), keepers);
+        return new OperationAnswer.Reported(names.getOrDefault(own, own), status.term(), keepers);
     }
 }

@@ -71,9 +71,8 @@ sealed interface ToAgent extends AgentCommand {
      *
      * @param prompt see {@link io.mobula.core.control.NodeUpdates.Delivery}
      * @param allJobs whether every node is told of every job at present (CTL-20)
-     * @param protocol the cluster's protocol version; 0 if it is too early to have this field
      */
-    record Update(Lead lead, StateUpdate changes, boolean prompt, boolean allJobs, int protocol) implements ToAgent {}
+    record Update(Lead lead, StateUpdate changes, boolean prompt, boolean allJobs) implements ToAgent {}
 
     /** Answers a {@link ToLeader.Request}. */
     record Answered(UUID request, Answer answer) implements ToAgent {}

@@ -98,9 +98,7 @@ sealed interface ToLeader {
         record FindJob(ProcessId driver) implements Ask {}
 
         /** Answered with {@link ToAgent.Answer.Home}, or with NoSuchJob if the driver is dead. */
-        record FindHome(ProcessId driver) implements Ask {
-            static final int SINCE_PROTOCOL = 4;
-        }
+        record FindHome(ProcessId driver) implements Ask {}
 
         record EndDriver(ProcessId driver, Cause cause, String detail) implements Ask {}
 
@@ -116,7 +114,6 @@ sealed interface ToLeader {
         /** Asks for the next part of the executors, actors and groups of all jobs. */
         record ReadJobs(JobProgress known) implements Ask {}
 
-        /** Only from protocol version {@value NamedValues#SINCE_PROTOCOL} on. */
         record ReadValues(ValueQuestion question) implements Ask {}
 
         record Operate(Operation operation) implements Ask {}

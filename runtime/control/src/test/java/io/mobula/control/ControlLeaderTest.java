@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.mobula.api.error.ErrorCode;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.NodeRole;
-import io.mobula.core.control.Operation;
-import io.mobula.core.control.OperationAnswer;
+import io.mobula.core.control.Release;
 import io.mobula.core.control.Replica;
 import io.mobula.core.control.SilenceLimits;
 import io.mobula.core.directory.ActorSpec;
@@ -184,23 +184,6 @@ class ControlLeaderTest {
     }
 
     @Test
-    void aNewClusterReportsTheNewestProtocolBeforeItsFirstTick() {
-        found();
-        var report = new ToLeader.Ask.Operate(new Operation.Report());
-        send(1, new ToLeader.Request(UUID.randomUUID(), CLUSTER, register(), report));
-        awaitIdle();
-        log.completeConfirmations();
-        commit();
-
-        var answered = assertInstanceOf(ToAgent.Answered.class, answer());
-        var operated = assertInstanceOf(ToAgent.Answer.Operated.class, answered.answer());
-        assertEquals(
-                ControlPlane.RELEASE.newestProtocol(),
-                assertInstanceOf(OperationAnswer.Reported.class, operated.answer())
-                        .protocol());
-    }
-
-    @Test
     void dropsAReadWhoseConfirmationBelongsToAnEarlierTerm() {
         found();
         send(1, listJobs(register()));
@@ -240,6 +223,42 @@ class ControlLeaderTest {
         send(1, registration("control", KIT.membership.member()));
         commit();
         assertInstanceOf(ToAgent.Accepted.class, answer());
+    }
+
+    @Test
+    void refusesANodeWithAnotherProtocolVersion() {
+        found();
+        for (int step : List.of(-1, 1)) {
+            var release = new Release("other", ControlPlane.RELEASE.protocol() + step);
+            send(
+                    1,
+                    new ToLeader.Register(
+                            UUID.randomUUID(),
+                            Optional.of(CLUSTER),
+                            "token",
+                            registration.node(),
+                            NodeRole.WORKER,
+                            registration.member(),
+                            release));
+            assertEquals(
+                    ErrorCode.VERSION_MISMATCH,
+                    assertInstanceOf(ToAgent.Rejected.class, answer()).code());
+        }
+        assertEquals(List.of(), held());
+    }
+
+    @Test
+    void refusesALivingNodeThatHasMissedTheUpgrade() {
+        found();
+        var release = new Release("other", ControlPlane.RELEASE.protocol() - 1);
+        var joined = log.submit(new ControlEntry.NodeJoined(
+                UUID.randomUUID(), registration.node(), NodeRole.WORKER, registration.member(), release));
+        commit();
+        send(1, startJob(joined.toCompletableFuture().join().process().orElseThrow()));
+        assertEquals(
+                ErrorCode.VERSION_MISMATCH,
+                assertInstanceOf(ToAgent.Rejected.class, answer()).code());
+        assertEquals(List.of(), held());
     }
 
     private ProcessId register() {

@@ -57,7 +57,7 @@ class MessageCodecTest {
             new NodeDescription("a", "h", "h:1", "/s", CAPACITY, 9),
             NodeRole.WORKER,
             "m#1",
-            new Release("0.2.0", 2, 3));
+            new Release("0.2.0", 3));
 
     private static final ProcessId EXECUTOR = new ProcessId(ProcessId.Kind.NODE, 2, 8, 3);
     private static final ToLeader.Heartbeat BEAT = new ToLeader.Heartbeat(
@@ -65,20 +65,15 @@ class MessageCodecTest {
             ID,
             ToLeader.PekkoMembership.JOINED,
             new Progress(4, 5, 6),
-            FollowReport.of(Map.of(DRIVER, new JobProgress(2, 7))),
+            new FollowReport(Map.of(DRIVER, new JobProgress(2, 7)), List.of(), false, false),
             Map.of(NODE, 1L, DRIVER, 0L));
 
     @Test
     void decodesAnUpdateThatLeavesDeathsOut() {
         var first = new ControlEvent.Died(7, DRIVER, Cause.LEFT, "goodbye");
         var second = new ControlEvent.Died(300, EXECUTOR, Cause.CRASHED, "exit code 1");
-        var earlier = new ControlEvent.EarlierDeaths(6, ProcessSet.EMPTY.with(NODE));
-        var selection = new DeathSelection(
-                OptionalLong.of(0),
-                List.of(DRIVER, EXECUTOR),
-                List.of(EXECUTOR),
-                List.of(second),
-                Optional.of(new DeathSelection.Backlog(Optional.of(earlier), List.of(first))));
+        var selection =
+                new DeathSelection(OptionalLong.of(0), List.of(DRIVER, EXECUTOR), List.of(EXECUTOR), List.of(second));
         var update = new StateUpdate(
                 Optional.empty(), List.of(first, second), 301, 5, Optional.empty(), List.of(), selection);
 
@@ -90,18 +85,14 @@ class MessageCodecTest {
         List<ToLeader> all = List.of(
                 REGISTER,
                 new ToLeader.Register(
-                        ID, Optional.empty(), "", REGISTER.node(), NodeRole.CONTROL, "m#1", Release.EARLIEST),
+                        ID, Optional.empty(), "", REGISTER.node(), NodeRole.CONTROL, "m#1", Release.UNKNOWN),
                 BEAT,
                 new ToLeader.Heartbeat(
                         NODE,
                         ID,
                         BEAT.pekko(),
                         Progress.NONE,
-                        new FollowReport(
-                                Map.of(EXECUTOR, JobProgress.NONE),
-                                List.of(DRIVER, EXECUTOR),
-                                true,
-                                OptionalLong.of(0)),
+                        new FollowReport(Map.of(EXECUTOR, JobProgress.NONE), List.of(DRIVER, EXECUTOR), true, true),
                         Map.of()),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.StartJob(JOB)),
                 new ToLeader.Request(ID, ID, NODE, new ToLeader.Ask.FindJob(DRIVER)),
@@ -149,7 +140,7 @@ class MessageCodecTest {
                 new ToAgent.KeepLog(),
                 new ToAgent.DropLog("a/1"),
                 new ToAgent.DeclaredDead(NODE, "x"),
-                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false, true, 0),
+                new ToAgent.Update(LEAD, StateUpdate.NOTHING, false, true),
                 new ToAgent.Update(
                         LEAD,
                         new StateUpdate(
@@ -174,8 +165,7 @@ class MessageCodecTest {
                                         Optional.of(List.of(new Draining(NODE, Draining.Aim.RESTART, 5))))),
                                 List.of(change)),
                         true,
-                        false,
-                        3),
+                        false),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Values(List.of(new DurableValue("ff", 5)))),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Values(List.of())),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Read(change, true)),
@@ -193,7 +183,7 @@ class MessageCodecTest {
                 new ToAgent.Answered(
                         ID,
                         new ToAgent.Answer.Operated(new OperationAnswer.Reported(
-                                "a", 3, 2, List.of(new OperationAnswer.Keeper("a", "h:1", "a/1", true, 7, 0))))),
+                                "a", 3, List.of(new OperationAnswer.Keeper("a", "h:1", "a/1", true, 7, 0))))),
                 new ToAgent.Answered(ID, new ToAgent.Answer.Done()));
         for (ToAgent message : all) assertEquals(message, MessageCodec.decode(MessageCodec.encode(message)));
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 class NodeProbeTest {
     private static Member member(String machine, int port, long pid) {
         var node = new ClusterView.Node(ProcessId.node(1, 1), "a", machine, "", "", Demand.NONE, false, pid);
-        return new Member(node, "pekko://mobula@127.0.0.1:" + port + "#7", Release.EARLIEST);
+        return new Member(node, "pekko://mobula@127.0.0.1:" + port + "#7", Release.UNKNOWN);
     }
 
     private static Finding find(Member silent) {

@@ -1,8 +1,6 @@
 package io.mobula.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.control.ReplicaManager.Verdict;
 import io.mobula.control.log.ControlLog;
@@ -72,20 +70,6 @@ class ReplicaManagerTest {
                     .state();
         }
         return state;
-    }
-
-    @Test
-    void knowsWhetherTheNodesOfAllReplicasLive() {
-        var log = new Log();
-        var replicas = new ReplicaManager(log, A.contact());
-        assertFalse(replicas.allLive(cluster()));
-        assertTrue(replicas.allLive(cluster("a")));
-        log.group = List.of(
-                A,
-                new Replica("b/1", "127.0.0.1:12", "127.0.0.1:2"),
-                new Replica("c/1", "127.0.0.1:13", "127.0.0.1:3"));
-        assertFalse(replicas.allLive(cluster("a", "b")));
-        assertTrue(replicas.allLive(cluster("a", "b", "c", "d")));
     }
 
     @Test

@@ -92,7 +92,7 @@ public final class BulkLinks implements AutoCloseable {
         ProcessId id = hello.from().sender().orElseThrow();
         BulkPeer peer =
                 id.equals(VISITOR) ? new BulkPeer(VISITOR, host, (_, _) -> {}, BulkPeer.RESUME_GRACE) : peer(id);
-        peer.attach(channel, hello.versions().max());
+        peer.attach(channel);
     }
 
     /** Takes the connection of a peer that may only read code and durable values, by their hashes. */
@@ -169,7 +169,7 @@ public final class BulkLinks implements AutoCloseable {
     }
 
     private static void attach(BulkPeer peer, Dialer.Dialed dialed) {
-        peer.attach(dialed.channel(), dialed.welcome().version());
+        peer.attach(dialed.channel());
     }
 
     /** Connects through another node that can reach the peer. */

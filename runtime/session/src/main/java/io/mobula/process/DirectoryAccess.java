@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends requests to the directory of actors and groups, and passes on its changes. */
 public final class DirectoryAccess {
@@ -42,9 +41,6 @@ public final class DirectoryAccess {
     /** Actors created by this process, for which the directory has not answered yet. */
     private final Set<ActorId> starting = ConcurrentHashMap.newKeySet();
 
-    /** The highest protocol version that the cluster has reported. Its version never falls (CTL-21). */
-    private final AtomicInteger protocol = new AtomicInteger();
-
     DirectoryAccess(
             DirectoryClient client, Timers timers, ActorRegistry actors, GroupRegistry groups, ProcessCore core) {
         this.client = client;
@@ -57,14 +53,6 @@ public final class DirectoryAccess {
     /** Sends a request once; the client may repeat it for a limited time. */
     public CompletableFuture<DirectoryReply> ask(DirectoryRequest request) {
         return client.ask(request).toCompletableFuture();
-    }
-
-    /** Whether the cluster has at least this protocol version. Asks the leader, unless an earlier answer has shown it. */
-    public CompletableFuture<Boolean> hasProtocol(int version) {
-        if (protocol.get() >= version) return CompletableFuture.completedFuture(true);
-        return client.protocol()
-                .thenApply(now -> now.isEmpty() || protocol.accumulateAndGet(now.getAsInt(), Math::max) >= version)
-                .toCompletableFuture();
     }
 
     /** Repeats a request until it is answered or this process closes. */

@@ -1,15 +1,10 @@
 package io.mobula.process;
 
-import io.mobula.core.control.Operation;
-import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.process.ProcessEffects;
-import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Sends requests to the directory of actors and groups. */
@@ -32,16 +27,8 @@ public interface DirectoryClient {
         return true;
     }
 
-    /** Asks for the cluster's protocol version. Empty if the directory is not replicated, so that no version limits its use. */
-    default CompletionStage<OptionalInt> protocol() {
-        return CompletableFuture.completedFuture(OptionalInt.empty());
-    }
-
     /** A client of a cluster, where a process hears only of the jobs that it follows. */
-    static DirectoryClient of(
-            DirectoryClient requests,
-            Predicate<ProcessId> follower,
-            Function<Operation, CompletionStage<OperationAnswer>> operations) {
+    static DirectoryClient of(DirectoryClient requests, Predicate<ProcessId> follower) {
         return new DirectoryClient() {
             @Override
             public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
@@ -51,15 +38,6 @@ public interface DirectoryClient {
             @Override
             public boolean follow(ProcessId process) {
                 return follower.test(process);
-            }
-
-            @Override
-            public CompletionStage<OptionalInt> protocol() {
-                return operations
-                        .apply(new Operation.Report())
-                        .thenApply(answer -> answer instanceof OperationAnswer.Reported report
-                                ? OptionalInt.of(report.protocol())
-                                : OptionalInt.empty());
             }
         };
     }

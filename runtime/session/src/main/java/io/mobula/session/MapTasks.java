@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts a parallel map, and submits its batches. */
 final class MapTasks implements BatchTasks {
-    /** Earlier nodes lack the class {@link MapBatch}. */
-    private static final int SINCE_PROTOCOL = 6;
 
     /** One map may fill this part of the heap, or of the object store. */
     private static final int MEMORY_DIVISOR = 8;
@@ -61,8 +59,6 @@ final class MapTasks implements BatchTasks {
         name = given.remote().name().orElseGet(() -> "map of " + body.taskName());
         caller.checkBody(body);
         caller.runtime().payloads().check(body);
-        if (!caller.runtime().isEmbedded())
-            ClusterProtocol.require(caller, SINCE_PROTOCOL, name + " needs nodes that can run maps");
         this.caller = caller;
         session = caller.withOwnIds(given.deadlineNanos(caller.deadlineNanos()));
         settings = given.ofBatches(name, List.copyOf(Dependencies.of(body, given.after(), caller.runtime())));

@@ -410,10 +410,8 @@ public final class MobulaSession implements Mobula, SessionBound, DetachedProces
     }
 
     @Override
-    public boolean hasDetachedProcesses(String what) {
-        if (runtime().isEmbedded()) return false;
-        new OwnProcessRequest(this, what).requireDetachedProcesses();
-        return true;
+    public boolean hasDetachedProcesses() {
+        return !runtime().isEmbedded();
     }
 
     @Override

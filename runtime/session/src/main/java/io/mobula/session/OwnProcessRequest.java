@@ -71,16 +71,7 @@ final class OwnProcessRequest {
     /** Like {@link #ask}, for a detached actor. The process starts once that actor is registered. */
     RemoteSettings askDetached(RemoteSettings settings) {
         ProcessVariables.check(settings.isolation().orElseThrow().environment());
-        if (!session.runtime().isEmbedded()) requireDetachedProcesses();
         return ask(settings, true);
-    }
-
-    /** Throws an exception unless all nodes know detached groups (ADR 40). */
-    void requireDetachedProcesses() {
-        ClusterProtocol.require(
-                session,
-                OwnProcess.DETACHED_SINCE_PROTOCOL,
-                what + " needs a process of its own that outlives this program");
     }
 
     private RemoteSettings ask(RemoteSettings settings, boolean detached) {

@@ -150,9 +150,7 @@ final class SimControl {
         if (up) return; // the supervisor starts one at a time
         Demand capacity = SimResources.capacity(ProcessId.node(number, 1));
         var node = new NodeDescription("node-" + number, "host", "host:" + number, "", capacity, 0);
-        start(new ControlEntry.NodeJoined(
-                request(), node, number == 1 ? NodeRole.CONTROL : NodeRole.WORKER, "", SimRelease.OF_NODES));
-        apply(SimRelease.RISE);
+        start(new ControlEntry.NodeJoined(request(), node, number == 1 ? NodeRole.CONTROL : NodeRole.WORKER, ""));
     }
 
     SimProcess startDriver() {

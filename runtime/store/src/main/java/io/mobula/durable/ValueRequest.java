@@ -8,6 +8,6 @@ public enum ValueRequest {
     STORE,
     /** Make sure that this node's folder has an undamaged copy. A process on the same machine will read it from there. */
     LOAD,
-    /** End the claim on this node's copy, so that it is deleted as soon as no log names it. From protocol version 6 on. */
+    /** End the claim on this node's copy, so that it is deleted as soon as no log names it. */
     UNCLAIM
 }

@@ -20,7 +20,6 @@ import java.util.function.Consumer;
  * {@link #close}. Nodes delete no durable value meanwhile. Thread safety: any thread; methods block.
  */
 public final class JournalExport implements AutoCloseable {
-    public static final int SINCE_PROTOCOL = 5;
     static final String CONTROL_STATE = "control-state";
     static final String KEPT_FILES = "kept-files";
     static final String TOKEN_CHECK = "token-check";

@@ -137,7 +137,6 @@ public final class JournalServer implements AutoCloseable {
                         log,
                         in.getLong(),
                         spilled(log, client.connection, Protocol.getProject(in), in.getLong(), in.getLong()));
-            case Protocol.KEPT_FILES -> read(log, Protocol.NEWEST, keptFiles(in.getLong(), Encoder.getFile(in)));
             case Protocol.KEPT_SHARE ->
                 read(log, Protocol.NEWEST, keptShare(Encoder.getText(in), in.getLong(), Encoder.getFile(in)));
             case Protocol.KEPT_AMONG -> read(log, Protocol.NEWEST, keptAmong(Encoder.getList(in, Encoder::getText)));
@@ -245,15 +244,6 @@ public final class JournalServer implements AutoCloseable {
 
     private StorageUse use(JournalLog log, SegmentStore store) {
         return new StorageUse(store, log.actorFiles(), spills.byProject(System.nanoTime()));
-    }
-
-    private static Result keptFiles(long fingerprint, SavedValue.File after) {
-        return (store, out) -> {
-            boolean unchanged = store.map(SegmentStore::keptFingerprint).orElse(0L) == fingerprint;
-            out.putByte(unchanged ? 1 : 0);
-            if (!unchanged)
-                out.putList(store.map(open -> open.keptFilesAfter(after)).orElse(List.of()), out::putFile);
-        };
     }
 
     private Result keptShare(String node, long fingerprint, SavedValue.File after) {

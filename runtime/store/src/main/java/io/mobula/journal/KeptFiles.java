@@ -25,13 +25,11 @@ import java.util.stream.Gatherers;
  * <p>Thread safety: one thread at a time.
  */
 public final class KeptFiles {
-    /** The protocol version of the cluster from which every leader answers {@link #concerning}. */
-    public static final int SHARES_SINCE_PROTOCOL = 4;
 
     private final LeaderConnection connection;
     private final Duration limit;
 
-    /** The last list that the journal has sent: all files, or the node's share. */
+    /** The node's share, as the journal has last sent it. */
     private Set<SavedValue.File> listed = Set.of();
 
     /** The node's other copies that streams keep, by hash. Right as long as the journal has {@link #releaseStamp}. */
@@ -44,19 +42,10 @@ public final class KeptFiles {
         this.limit = limit;
     }
 
-    /** All kept files. */
-    public Optional<Set<SavedValue.File>> all() {
-        try {
-            return Optional.of(list(Protocol.KEPT_FILES, _ -> {}));
-        } catch (CompletionException noAnswer) {
-            return Optional.empty();
-        }
-    }
-
     /** The kept files that the node must store, and those among its copies, which are given by their hashes. */
     public Optional<Set<SavedValue.File>> concerning(String node, Set<String> copies) {
         try {
-            var files = new HashSet<>(list(Protocol.KEPT_SHARE, out -> out.putText(node)));
+            var files = new HashSet<>(share(node));
             var others = new HashSet<>(copies);
             for (SavedValue.File file : files) others.remove(file.sha256());
             files.addAll(keptAmong(others));
@@ -66,13 +55,13 @@ public final class KeptFiles {
         }
     }
 
-    private Set<SavedValue.File> list(int kind, Consumer<Encoder> arguments) {
+    private Set<SavedValue.File> share(String node) {
         long fingerprint = StreamIndex.fingerprint(listed.stream());
         var files = new ArrayList<SavedValue.File>();
         while (true) {
             SavedValue.File after = files.isEmpty() ? Protocol.BEFORE_ALL_FILES : files.getLast();
-            ByteBuffer in = ask(kind, out -> {
-                arguments.accept(out);
+            ByteBuffer in = ask(Protocol.KEPT_SHARE, out -> {
+                out.putText(node);
                 out.putLong(fingerprint);
                 out.putFile(after);
             });

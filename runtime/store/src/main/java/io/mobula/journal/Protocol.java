@@ -22,25 +22,23 @@ final class Protocol {
     static final int FIND = 5;
     static final int LIST = 6;
     static final int READ = 7;
-    /** One page of the kept files, unless the client's fingerprint of them is current. */
-    static final int KEPT_FILES = 8;
 
     static final int CHANGES = 9;
-    /** Like KEPT_FILES, but only the files that one node must store. Since protocol version 4. */
+    /** One page of the kept files that a node must store, unless the client's fingerprint of them is current. */
     static final int KEPT_SHARE = 10;
-    /** The kept files among some hashes, and the journal's release stamp. Since protocol version 4. */
+    /** The kept files among some hashes, and the journal's release stamp. */
     static final int KEPT_AMONG = 11;
 
-    /** Like FIND for a project's stream in the registry, but answers with the bytes that the project stores. Since protocol version 5. */
+    /** Like FIND for a project's stream in the registry, but answers with the bytes that the project stores. */
     static final int STORED = 12;
 
-    /** Like STORED with files, but answers with the reason if the project may not keep them. Since protocol version 5. */
+    /** Like STORED with files, but answers with the reason if the project may not keep them. */
     static final int ROOM = 13;
 
-    /** Reports the bytes that the sender has moved to disk, and asks for more. Answers like ROOM. Since protocol version 5. */
+    /** Reports the bytes that the sender has moved to disk, and asks for more. Answers like ROOM. */
     static final int SPILLED = 14;
 
-    /** Makes the {@link JournalExport} with an id, and lists its files. This and the next two since protocol version 5. */
+    /** Makes the {@link JournalExport} with an id, and lists its files. */
     static final int EXPORT = 20;
 
     /** A part of an exported file. */
@@ -66,7 +64,7 @@ final class Protocol {
     /** The node does not understand the request. Followed by the error message. */
     static final int INVALID = 67;
 
-    /** The client may not do this. Followed by the name of an error code and the message. Since protocol version 5. */
+    /** The client may not do this. Followed by the name of an error code and the message. */
     static final int DENIED = 68;
 
     private Protocol() {}

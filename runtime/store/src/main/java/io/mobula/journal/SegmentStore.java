@@ -383,10 +383,6 @@ final class SegmentStore implements Closeable {
         return index.keptFiles();
     }
 
-    synchronized List<SavedValue.File> keptFilesAfter(SavedValue.File after) {
-        return index.keptFilesAfter(after);
-    }
-
     synchronized List<SavedValue.File> keptFilesAmong(List<String> hashes) {
         return index.keptFilesAmong(hashes);
     }
@@ -401,10 +397,6 @@ final class SegmentStore implements Closeable {
 
     synchronized long releaseStamp() {
         return index.releaseStamp();
-    }
-
-    synchronized long keptFingerprint() {
-        return index.keptFingerprint();
     }
 
     synchronized CompletableFuture<Void> changedIn(String folder, long transaction) {

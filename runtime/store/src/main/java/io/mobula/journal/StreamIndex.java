@@ -78,8 +78,6 @@ final class StreamIndex {
         return byHash != 0 ? byHash : Long.compare(one.sizeBytes(), other.sizeBytes());
     });
 
-    private long keptFingerprint;
-
     /** Starts at a random number, so that two indexes have different stamps. */
     private long releaseStamp = ThreadLocalRandom.current().nextLong();
 
@@ -142,7 +140,6 @@ final class StreamIndex {
     }
 
     private void keptChanged(SavedValue.File file, boolean kept) {
-        keptFingerprint += kept ? fingerprint(file) : -fingerprint(file);
         if (!kept) releaseStamp++;
         // Two changes of a file cancel each other, so the map stays bounded if nobody takes it any more.
         if (keptChanges != null && keptChanges.remove(file) == null) keptChanges.put(file, kept);
@@ -273,11 +270,6 @@ final class StreamIndex {
         return Arrays.copyOfRange(entry.recordPositions, (int) from, (int) Math.min(entry.records, from + PAGE_ITEMS));
     }
 
-    /** The sum of the {@link #fingerprint}s of all kept files. */
-    long keptFingerprint() {
-        return keptFingerprint;
-    }
-
     /** A number that changes whenever a file is no longer kept. */
     long releaseStamp() {
         return releaseStamp;
@@ -295,14 +287,6 @@ final class StreamIndex {
                     + file.sha256().charAt(i);
         hash *= 0x9e3779b97f4a7c15L;
         return (hash ^ (hash >>> 32)) * 0x9e3779b97f4a7c15L;
-    }
-
-    List<SavedValue.File> keptFilesAfter(SavedValue.File after) {
-        var page = new ArrayList<SavedValue.File>();
-        for (var file = keptFiles.higherKey(after);
-                file != null && page.size() < PAGE_ITEMS;
-                file = keptFiles.higherKey(file)) page.add(file);
-        return page;
     }
 
     List<SavedValue.File> keptFilesAmong(List<String> hashes) {

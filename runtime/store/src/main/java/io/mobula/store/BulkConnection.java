@@ -38,7 +38,6 @@ final class BulkConnection {
     private final SilenceRule rule;
     private final boolean overNetwork;
     private final boolean isToOtherHost;
-    private final int protocol;
 
     private final Outbox outbox = new Outbox();
     private final AtomicInteger unanswered = new AtomicInteger();
@@ -48,9 +47,7 @@ final class BulkConnection {
     private int lastId;
     private Optional<String> ended = Optional.empty();
 
-    BulkConnection(
-            Conduit socket, int protocol, ServedData served, BulkPeer peer, SilenceRule rule, Listener listener) {
-        this.protocol = protocol;
+    BulkConnection(Conduit socket, ServedData served, BulkPeer peer, SilenceRule rule, Listener listener) {
         this.overNetwork = isOverNetwork(socket);
         this.isToOtherHost = isToOtherHost(socket);
         this.rule = rule;
@@ -131,9 +128,7 @@ final class BulkConnection {
             request = ask.request(++lastId);
             asked.put(lastId, ask);
         }
-        if (protocol < request.sinceProtocol()) refuseHere(request, "the connection has protocol version " + protocol);
-        else if (request instanceof BulkFrame.Borrow && isToOtherHost)
-            refuseHere(request, "the peer is on another host");
+        if (request instanceof BulkFrame.Borrow && isToOtherHost) refuseHere(request, "the peer is on another host");
         else outbox.addSmall(() -> channel.write(request));
         return true;
     }

@@ -14,12 +14,7 @@ sealed interface BulkFrame {
     /** Number of the request, counted by the side that sent it. An answer has the number of its request. */
     int id();
 
-    sealed interface Request extends BulkFrame {
-        /** A peer with an earlier protocol version would close the connection for this request. */
-        default int sinceProtocol() {
-            return 0;
-        }
-    }
+    sealed interface Request extends BulkFrame {}
 
     sealed interface Answer extends BulkFrame {}
 
@@ -46,24 +41,14 @@ sealed interface BulkFrame {
      * @param insists true to get the turn here and at once
      * @param forwards whether the sender serves the bytes while they arrive (BULK-8)
      */
-    record AskTurn(int id, Subject subject, boolean insists, boolean forwards) implements Request {
-        @Override
-        public int sinceProtocol() {
-            return subject.turnsSinceProtocol();
-        }
-    }
+    record AskTurn(int id, Subject subject, boolean insists, boolean forwards) implements Request {}
 
     /**
      * Ends a turn.
      *
      * @param whole whether the sender has the whole object now, so that others can read it there
      */
-    record EndTurn(int id, Subject subject, boolean whole) implements Request {
-        @Override
-        public int sinceProtocol() {
-            return subject.turnsSinceProtocol();
-        }
-    }
+    record EndTurn(int id, Subject subject, boolean whole) implements Request {}
 
     /** Asks a node to store or load a durable value. The node may read the value's bytes over this connection. Answered with {@link Done}. */
     record AskValue(int id, ValueRequest request, DurableValue value) implements Request {}
@@ -72,14 +57,7 @@ sealed interface BulkFrame {
     record SaveObject(int id, CopyKey key) implements Request {}
 
     /** A request about loans (BULK-6). */
-    sealed interface LoanRequest extends Request {
-        int SINCE_PROTOCOL = 7;
-
-        @Override
-        default int sinceProtocol() {
-            return SINCE_PROTOCOL;
-        }
-    }
+    sealed interface LoanRequest extends Request {}
 
     /**
      * Asks to read an object in the peer's arena. Answered with {@link MapFirst} or {@link Lent}, with {@link Failed} if the

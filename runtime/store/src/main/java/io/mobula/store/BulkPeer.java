@@ -3,7 +3,6 @@ package io.mobula.store;
 import com.google.protobuf.ByteString;
 import io.mobula.call.Conduit;
 import io.mobula.call.SilenceRule;
-import io.mobula.call.VersionRange;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.Manifest;
 import io.mobula.core.id.CopyKey;
@@ -107,18 +106,13 @@ public final class BulkPeer implements AutoCloseable, BlobFetcher {
         return connection.isEmpty() && closed.isEmpty() && isWaitedFor();
     }
 
-    /** Like {@link #attach(Conduit, int)}, for a peer of this release. */
-    public void attach(Conduit socket) {
-        attach(socket, VersionRange.CURRENT.max());
-    }
-
     /**
      * Uses this connection from now on and closes the previous one. The handshake must be done, and the socket must be in blocking mode.
      *
-     * @param protocol a version that the peer speaks
+     *
      */
-    public void attach(Conduit socket, int protocol) {
-        var fresh = new BulkConnection(socket, protocol, served, this, silence, this::ended);
+    public void attach(Conduit socket) {
+        var fresh = new BulkConnection(socket, served, this, silence, this::ended);
         Optional<BulkConnection> before;
         Optional<String> refused;
         synchronized (this) {

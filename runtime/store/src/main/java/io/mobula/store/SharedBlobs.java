@@ -46,12 +46,7 @@ public record SharedBlobs(ProcessId self, Function<ProcessId, BulkPeer> peers, S
     }
 
     private static void read(BlobReader reader, ReaderTurns turns) throws IOException {
-        try {
-            BlobReader.await(turns.begin());
-        } catch (TransferException noTurn) {
-            // A source of an earlier release gives no turns for blobs.
-            if (noTurn.reason() != TransferException.Reason.REFUSED) throw noTurn;
-        }
+        BlobReader.await(turns.begin());
         try {
             reader.readRest(turns.peer(), turns.pace());
         } catch (TransferException failure) {

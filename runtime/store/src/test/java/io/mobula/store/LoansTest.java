@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.SharedMemory;
-import io.mobula.call.VersionRange;
 import io.mobula.core.id.ProcessId;
 import io.mobula.store.Transfers.Loans;
 import io.mobula.store.memory.ArenaAddress;
@@ -54,7 +53,7 @@ class LoansTest {
 
     private void start(int holderMib) throws IOException {
         start(ObjectStore.sharedWithChildren(Bytes.mebi(holderMib), Path.of("/dev/shm"), folder));
-        connect(VersionRange.CURRENT.max());
+        connect();
     }
 
     private void start(ObjectStore store) {
@@ -68,10 +67,10 @@ class LoansTest {
         return new BulkPeer(other, new ServedData(own, _ -> Optional.empty(), Optional.empty()), (_, _) -> {}, GRACE);
     }
 
-    private void connect(int protocol) throws IOException {
+    private void connect() throws IOException {
         sockets = Samples.sockets();
-        toReader.attach(sockets.accepted(), protocol);
-        toHolder.attach(sockets.dialed(), protocol);
+        toReader.attach(sockets.accepted());
+        toHolder.attach(sockets.dialed());
     }
 
     @AfterEach
@@ -172,7 +171,7 @@ class LoansTest {
     @Test
     void aJavaDriverLendsOnceItHasStoredMuchAndKeepsItsWholeCapacityBesideTheLoans() throws Exception {
         start(ObjectStore.ofDriver(Bytes.mebi(64), Path.of("/dev/shm")));
-        connect(VersionRange.CURRENT.max());
+        connect();
         put(holder, 1, bytes(1, 16 * MIB));
         pin(1, 16 * MIB).close();
         assertEquals(16 * MIB, reader.stats().movedInBytes());
@@ -193,7 +192,7 @@ class LoansTest {
     @Test
     void aJavaDriverWithoutAFolderInMemorySendsCopies() throws Exception {
         start(ObjectStore.ofDriver(Bytes.mebi(64), folder.resolve("missing")));
-        connect(VersionRange.CURRENT.max());
+        connect();
         put(holder, 2, new byte[32 * MIB]);
         assertIsCopied();
     }
@@ -201,14 +200,7 @@ class LoansTest {
     @Test
     void aHolderWithoutAnArenaSendsCopies() throws Exception {
         start(new ObjectStore(Bytes.mebi(16)));
-        connect(VersionRange.CURRENT.max());
-        assertIsCopied();
-    }
-
-    @Test
-    void aPeerOfAnEarlierVersionSendsCopies() throws Exception {
-        start(16);
-        connect(BulkFrame.LoanRequest.SINCE_PROTOCOL - 1);
+        connect();
         assertIsCopied();
     }
 
@@ -245,7 +237,7 @@ class LoansTest {
         pin.close();
         Thread.sleep(GRACE.multipliedBy(2));
         assertEquals(4 * MIB, holder.stats().usedBytes());
-        connect(VersionRange.CURRENT.max());
+        connect();
         until("the place is free", () -> holder.stats().usedBytes() == 0);
     }
 

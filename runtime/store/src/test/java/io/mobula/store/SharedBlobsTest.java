@@ -143,19 +143,6 @@ class SharedBlobsTest {
     }
 
     @Test
-    void aSourceOfAnEarlierReleaseServesEachReaderItself() throws Exception {
-        List<Reader> readers = List.of(new Reader(), new Reader());
-        for (Reader reader : readers) {
-            Samples.Sockets sockets = Samples.sockets();
-            source.peer(reader.member.id).attach(sockets.accepted());
-            reader.member.peer(source.id).attach(sockets.dialed(), Subject.BlobBytes.TURNS_SINCE_PROTOCOL - 1);
-            var _ = reader.toPause();
-        }
-        for (Reader reader : readers) reader.toEnd();
-        assertEquals(2 * CHUNKS, lookUps.get());
-    }
-
-    @Test
     void aReaderWithoutAFolderPassesNothingOn() throws Exception {
         folder = folder.resolve("missing");
         Reader first = new Reader().toPause();

@@ -52,11 +52,7 @@ public final class CallPlaneProbe {
     private static void serve(Path directory) throws IOException {
         Bodies bodies = new Bodies();
         Sessions sessions = new Sessions(
-                new Dialer(VersionRange.CURRENT, identity(SERVER)),
-                peer -> Optional.empty(),
-                bodies,
-                bodies,
-                SessionLimits.DEFAULT);
+                new Dialer(identity(SERVER)), peer -> Optional.empty(), bodies, bodies, SessionLimits.DEFAULT);
         Gate gate = new ClusterGate(CLUSTER, TOKEN, hello -> new Gate.Verdict.Admitted(SERVER));
         ConnectionConsumer nobody = (channel, hello) -> {};
         Thread.ofPlatform().daemon().start(() -> echoRaw(directory.resolve("raw")));
@@ -64,7 +60,6 @@ public final class CallPlaneProbe {
                 new Listener.Places(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         Optional.of(directory.resolve("calls"))),
-                VersionRange.CURRENT,
                 new Listener.Services(gate, sessions, nobody, nobody));
         System.out.println(listener.address().port());
         while (System.in.read() >= 0) {} // until the client goes
@@ -176,11 +171,7 @@ public final class CallPlaneProbe {
     private static void measure(String name, Address address, ProcessId self) throws Exception {
         Count count = new Count();
         Sessions sessions = new Sessions(
-                new Dialer(VersionRange.CURRENT, identity(self)),
-                peer -> Optional.of(address),
-                count,
-                () -> false,
-                SessionLimits.DEFAULT);
+                new Dialer(identity(self)), peer -> Optional.of(address), count, () -> false, SessionLimits.DEFAULT);
         Session session = sessions.sessionTo(SERVER);
         report("sync calls, " + name, () -> {
             call(session, count, 1);

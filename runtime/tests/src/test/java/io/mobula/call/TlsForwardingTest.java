@@ -32,7 +32,6 @@ class TlsForwardingTest {
         Credentials own = plane.authority.credentials("right");
         sessions = plane.sessions(plane.node(RIGHT, own), TestPlane.ignore());
         var forwarder = new Forwarder(
-                VersionRange.CURRENT,
                 Optional.of(TlsDialing.ofNode(own, NAMES)),
                 _ -> Optional.of(plane.listener.address()),
                 new CallBacks((_, _) -> {}));
@@ -40,7 +39,6 @@ class TlsForwardingTest {
         Gate gate = new ClusterGate(TestPlane.CLUSTER, TestPlane.TOKEN, _ -> new Gate.Verdict.Admitted(RIGHT));
         right = Listener.open(
                 new Listener.Places(TestPlane.loopback(), Optional.empty()),
-                VersionRange.CURRENT,
                 new Listener.Services(gate, sessions, none, none, Optional.of(forwarder)),
                 Optional.of(new TlsAnswering(own, NAMES)));
     }
@@ -65,20 +63,6 @@ class TlsForwardingTest {
     }
 
     @Test
-    void aForwardedConnectionHasTheVersionOfItsTwoEnds() throws Exception {
-        var older = new VersionRange(VersionRange.CURRENT.min(), VersionRange.CURRENT.max() - 1);
-        var forwarder = new Forwarder(
-                VersionRange.CURRENT,
-                Optional.of(TlsDialing.ofNode(plane.authority.credentials("right"), NAMES)),
-                _ -> Optional.of(plane.listener.address()),
-                new CallBacks((_, _) -> {}));
-        Dialer.Dialed beyond =
-                forwarder.dial(RIGHT, new Hello(older, TlsPlane.identity(THIRD), OPEN, Optional.empty()), OPEN);
-        beyond.channel().close();
-        assertEquals(older.max(), beyond.welcome().version());
-    }
-
-    @Test
     void theForwardingNodeChecksTheCertificateOfTheSender() {
         var refusal = assertThrows(RejectedException.class, () -> dialThroughRight("other"));
         assertEquals(RejectCode.CERTIFICATE_REFUSED, refusal.code());
@@ -87,7 +71,7 @@ class TlsForwardingTest {
     @Test
     void aForwardedConnectionNeedsTheCertificateOfTheForwardingNode() {
         var tls = TlsDialing.ofNode(plane.authority.credentials("third"), NAMES);
-        var dialer = new Dialer(VersionRange.CURRENT, TlsPlane.identity(THIRD), Optional.of(tls), Optional.of(RIGHT));
+        var dialer = new Dialer(TlsPlane.identity(THIRD), Optional.of(tls), Optional.of(RIGHT));
         var refusal =
                 assertThrows(RejectedException.class, () -> dialer.dialOnce(plane.listener.address(), OPEN, PATIENCE));
         assertEquals(RejectCode.CERTIFICATE_REFUSED, refusal.code());

@@ -32,7 +32,7 @@ final class TlsPlane implements AutoCloseable {
         authority = TestAuthority.in(dir.resolve("ca"));
         Credentials own = authority.credentials("left");
         left = new Sessions(
-                new Dialer(VersionRange.CURRENT, identity(LEFT), Optional.of(TlsDialing.ofNode(own, NAMES))),
+                new Dialer(identity(LEFT), Optional.of(TlsDialing.ofNode(own, NAMES))),
                 _ -> Optional.empty(),
                 atLeft,
                 () -> false,
@@ -43,7 +43,6 @@ final class TlsPlane implements AutoCloseable {
     static Listener listen(Sessions sessions, Optional<TlsAnswering> tls, List<Conduit> attached) {
         return Listener.open(
                 new Listener.Places(TestPlane.loopback(), Optional.empty()),
-                VersionRange.CURRENT,
                 new Listener.Services(
                         new ClusterGate(TestPlane.CLUSTER, TestPlane.TOKEN, _ -> new Gate.Verdict.Admitted(LEFT)),
                         sessions,
@@ -67,7 +66,7 @@ final class TlsPlane implements AutoCloseable {
 
     /** A node that dials left with these certificates. */
     Dialer node(ProcessId self, Credentials credentials) {
-        return new Dialer(VersionRange.CURRENT, identity(self), Optional.of(TlsDialing.ofNode(credentials, NAMES)));
+        return new Dialer(identity(self), Optional.of(TlsDialing.ofNode(credentials, NAMES)));
     }
 
     Sessions sessions(Dialer dialer, SessionHandler handler) {

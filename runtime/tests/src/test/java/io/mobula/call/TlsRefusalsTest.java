@@ -52,7 +52,7 @@ class TlsRefusalsTest {
 
     private void isServed() throws IOException {
         plane.program(plane.authority.folder().caCertificate())
-                .dialer(VersionRange.CURRENT, TlsPlane.identity(ProcessId.driver(3)))
+                .dialer(TlsPlane.identity(ProcessId.driver(3)))
                 .dial(plane.listener.address(), new Purpose.Attach(), PATIENCE)
                 .channel()
                 .close();
@@ -98,8 +98,7 @@ class TlsRefusalsTest {
 
     @Test
     void aNodeWithoutACertificateIsRefused() {
-        Dialer bare = plane.program(plane.authority.folder().caCertificate())
-                .dialer(VersionRange.CURRENT, TlsPlane.identity(RIGHT));
+        Dialer bare = plane.program(plane.authority.folder().caCertificate()).dialer(TlsPlane.identity(RIGHT));
         refused("node-2.1 shows no certificate", bare, OPEN);
     }
 
@@ -127,7 +126,7 @@ class TlsRefusalsTest {
                 plane.left, Optional.of(new TlsAnswering(elsewhere, TlsPlane.NAMES)), new CopyOnWriteArrayList<>());
         try {
             Dialer program = plane.program(plane.authority.folder().caCertificate())
-                    .dialer(VersionRange.CURRENT, TlsPlane.identity(ProcessId.driver(3)));
+                    .dialer(TlsPlane.identity(ProcessId.driver(3)));
             var refusal = assertThrows(
                     ConnectionException.class, () -> program.dial(far.address(), new Purpose.Attach(), PATIENCE));
             assertTrue(refusal.getMessage().contains("the expected peer is at 127.0.0.1"), refusal.getMessage());
@@ -138,10 +137,7 @@ class TlsRefusalsTest {
 
     @Test
     void aClientWithoutTlsIsToldWhyItIsRefused() {
-        refused(
-                "TLS_REQUIRED): this node accepts only TLS",
-                new Dialer(VersionRange.CURRENT, TlsPlane.identity(RIGHT)),
-                OPEN);
+        refused("TLS_REQUIRED): this node accepts only TLS", new Dialer(TlsPlane.identity(RIGHT)), OPEN);
     }
 
     @Test
@@ -163,7 +159,7 @@ class TlsRefusalsTest {
         Listener plain = TlsPlane.listen(plane.left, Optional.empty(), attached);
         try {
             Dialer.Dialed dialed = plane.program(plane.authority.folder().caCertificate())
-                    .dialer(VersionRange.CURRENT, TlsPlane.identity(ProcessId.driver(3)))
+                    .dialer(TlsPlane.identity(ProcessId.driver(3)))
                     .dial(plain.address(), new Purpose.Attach(), PATIENCE);
             assertInstanceOf(PlainConduit.class, dialed.channel());
             dialed.channel().close();
@@ -174,8 +170,7 @@ class TlsRefusalsTest {
 
     @Test
     void anAuthorityThatCannotBeReadIsNamed() {
-        Dialer program = plane.program(dir.resolve("absent.crt"))
-                .dialer(VersionRange.CURRENT, TlsPlane.identity(ProcessId.driver(3)));
+        Dialer program = plane.program(dir.resolve("absent.crt")).dialer(TlsPlane.identity(ProcessId.driver(3)));
         refused("absent.crt does not exist", program, new Purpose.Attach());
     }
 

@@ -12,7 +12,6 @@ import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.Purpose;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.core.id.ProcessId;
 import io.mobula.driver.ConnectTarget;
@@ -101,7 +100,7 @@ class ForeignClusterProcessIT {
                 Optional.of(ProcessId.driver(1)),
                 ByteString.copyFromUtf8("a capability of there"),
                 Identity.Host.here("elsewhere"));
-        var dialer = new Dialer(VersionRange.CURRENT, identity);
+        var dialer = new Dialer(identity);
         ProcessId node = ProcessId.node(1, 1);
         for (Purpose purpose : List.of(new Purpose.Attach(), new Purpose.Open(node, 1), new Purpose.Bulk(node))) {
             ConnectionException no = assertThrows(

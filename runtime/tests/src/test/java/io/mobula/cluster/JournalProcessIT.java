@@ -15,7 +15,6 @@ import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.Purpose;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.cli.Main;
 import io.mobula.cli.Services;
 import io.mobula.cli.cluster.ClusterFolder;
@@ -70,7 +69,7 @@ class JournalProcessIT {
                     Optional.of(BulkLinks.VISITOR),
                     new Capabilities(id, token).of(BulkLinks.VISITOR),
                     Identity.Host.here("test"));
-            dialer = Access.of(token, folder.ca()).dialer(VersionRange.CURRENT, identity);
+            dialer = Access.of(token, folder.ca()).dialer(identity);
         }
 
         @Override

@@ -142,7 +142,7 @@ class ControlClusterIT extends ControlClusterFixture {
                 if (beat.confirmations().get(B) == deaths) beatsUntilConfirmed.complete(count);
                 from.agent()
                         .tell(new ToAgent.Update(
-                                lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true, true, 0));
+                                lead, beat.progress().isNew() ? news : StateUpdate.NOTHING, true, true));
             }
             return Behaviors.same();
         });

@@ -10,7 +10,6 @@ import io.mobula.api.error.ObjectStoreFullException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Journal;
-import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,13 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,21 +150,6 @@ class ClusterJournalTest extends JournalContract {
             assertTrue(other.monotonic().find("a").isPresent(), "the other client has read it now");
             assertEquals(3, confirmations.get());
         }
-    }
-
-    @Test
-    void keptFilesComeInPagesAndAreUnknownWithoutALeader() {
-        var files = numbers(4_500).stream().map(n -> new SavedValue.File(n, 1)).collect(Collectors.toSet());
-        journal.write(new Transaction().keep("a", files)).join();
-        KeptFiles kept = other.keptFiles(LIMIT);
-        assertEquals(Optional.of(files), kept.all());
-        assertEquals(Optional.of(files), kept.all());
-
-        journal.write(new Transaction().delete("a")).join();
-        assertEquals(Optional.of(Set.of()), kept.all());
-
-        server.close();
-        assertEquals(Optional.empty(), other.keptFiles(Duration.ofMillis(50)).all());
     }
 
     @Test

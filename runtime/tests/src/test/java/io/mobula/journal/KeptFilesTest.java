@@ -289,8 +289,6 @@ class KeptFilesTest {
     void aNodeGetsOnlyItsOwnFilesAndOnlyAfterTheyHaveChanged() {
         setNodes(100);
         keep("runs", files(0, 10_000));
-        KeptFiles earlier = journal.keptFiles(LIMIT);
-        assertTrue(bytesOf(earlier::all) > 10_000 * FILE_BYTES);
         Set<String> copies = hashes(files(0, 50));
         int share = expected("n1", Set.of()).size();
         assertTrue(share > 100 && share < 300, "about 2 of 100 files: " + share);

@@ -32,7 +32,6 @@ interface FailedSendsContract extends ContractBase {
     private List<FailedWork> failedSends(String name, KeyHandle<?> sender) {
         return KeyAdmin.of(mobula())
                 .activity(new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, name), Optional.of(sender.key()))
-                .orElseThrow()
                 .failed();
     }
 

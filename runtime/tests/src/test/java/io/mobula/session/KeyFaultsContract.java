@@ -85,7 +85,7 @@ interface KeyFaultsContract extends ContractBase {
     }
 
     private Activity activity(ActorsByKey<?> keys, String key) {
-        return KeyAdmin.of(mobula()).activity(nameOf(keys), Optional.of(key)).orElseThrow();
+        return KeyAdmin.of(mobula()).activity(nameOf(keys), Optional.of(key));
     }
 
     private static int points(KeyHandle<Member> key) {

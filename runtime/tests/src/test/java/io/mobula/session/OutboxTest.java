@@ -65,7 +65,7 @@ class OutboxTest {
             var senders = new KeyAdmin.Name(KeyAdmin.Name.DEFAULT_NAMESPACE, "senders");
             ContractBase.until(
                     "they are listed",
-                    () -> KeyAdmin.of(mobula).activity(senders, Optional.empty()).orElseThrow().failed().stream()
+                    () -> KeyAdmin.of(mobula).activity(senders, Optional.empty()).failed().stream()
                             .anyMatch(send -> send.error().contains("no longer runs")));
 
             KeyHandle<Numbers> receiver = Numbers.define(mobula, "receivers").of("ada");

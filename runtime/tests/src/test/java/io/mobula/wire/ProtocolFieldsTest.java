@@ -1,133 +1,82 @@
 package io.mobula.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumDescriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
-import io.mobula.attach.proto.ToNodeProto;
-import io.mobula.call.proto.HelloProto;
 import io.mobula.control.proto.ControlEntryProto;
+import io.mobula.control.proto.ControlSnapshotProto;
+import io.mobula.entries.proto.ClassFilesProto;
+import io.mobula.entries.proto.CrashMarkProto;
 import io.mobula.entries.proto.EntryLogHeader;
-import io.mobula.folders.proto.FileQuestion;
-import io.mobula.release.ThisRelease;
-import io.mobula.store.proto.BulkHeader;
-import io.mobula.wire.proto.FrameProto;
+import io.mobula.entries.proto.FailedWorkProto;
+import io.mobula.entries.proto.KeyDefinitionProto;
+import io.mobula.entries.proto.OutboxCallProto;
+import io.mobula.entries.proto.ReceiptProto;
+import io.mobula.entries.proto.ShardOwnerProto;
+import io.mobula.folders.proto.KeptProgram;
+import io.mobula.folders.proto.SavedBytes;
+import io.mobula.folders.proto.SavedChange;
+import io.mobula.folders.proto.SavedIndex;
+import io.mobula.project.proto.LeasesProto;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the {@code .proto} files with {@code src/test/protocol/fields.txt}, which lists each field with the protocol
- * version that added it. {@code -Dtests.protocol.write=true} adds the fields of a new version to the list.
+ * Compares the fields of the stored messages with {@code src/test/protocol/fields.txt}. {@code -Dtests.protocol.write=true}
+ * adds new fields to the list. Messages that only travel may change, because a cluster has one version.
  */
 class ProtocolFieldsTest {
     private static final Path LIST = Path.of("src/test/protocol/fields.txt");
-    private static final String SINCE = " since ";
 
-    /** Reports are never stored, and a cluster has one version, so their fields change freely. */
-    private static final String REPORTS = "watch.proto";
+    /** The messages that are written to a file or the journal. */
+    private static final List<Descriptor> STORED = List.of(
+            ControlEntryProto.getDescriptor(),
+            ControlSnapshotProto.getDescriptor(),
+            LeasesProto.getDescriptor(),
+            EntryLogHeader.getDescriptor(),
+            KeptProgram.getDescriptor(),
+            SavedIndex.getDescriptor(),
+            SavedChange.getDescriptor(),
+            SavedBytes.getDescriptor(),
+            KeyDefinitionProto.getDescriptor(),
+            ShardOwnerProto.getDescriptor(),
+            OutboxCallProto.getDescriptor(),
+            ReceiptProto.getDescriptor(),
+            FailedWorkProto.getDescriptor(),
+            ClassFilesProto.getDescriptor(),
+            CrashMarkProto.getDescriptor());
 
     @Test
-    void fieldsAreOnlyAddedAndOnlyWithANewProtocolVersion() throws IOException {
-        var listed = new TreeMap<String, Integer>();
-        for (String line : Files.readAllLines(LIST)) {
-            int end = line.lastIndexOf(SINCE);
-            listed.put(line.substring(0, end), Integer.parseInt(line.substring(end + SINCE.length())));
-        }
+    void storedFieldsAreOnlyAdded() throws IOException {
         var now = new TreeSet<String>();
-        files().values().stream()
-                .filter(file -> !file.getName().equals(REPORTS))
-                .forEach(file -> add(file.getMessageTypes(), file.getEnumTypes(), now));
-        int newest = ThisRelease.newestProtocol();
-        assertEquals("", String.join("\n", breaches(listed, now, newest)), "See docs/adr/0040-upgrades.md");
+        var seen = new HashSet<Descriptor>();
+        STORED.forEach(root -> add(root, seen, now));
+        var lost = new TreeSet<>(Files.readAllLines(LIST));
+        lost.removeAll(now);
+        assertEquals(Set.of(), lost, "Stored data has these fields. See docs/adr/0040-upgrades.md");
 
-        if (Boolean.getBoolean("tests.protocol.write")) {
-            now.forEach(field -> listed.putIfAbsent(field, newest));
-            Files.write(
-                    LIST,
-                    now.stream().map(field -> field + SINCE + listed.get(field)).toList());
-        }
-        now.removeAll(listed.keySet());
+        if (Boolean.getBoolean("tests.protocol.write")) Files.write(LIST, now);
+        now.removeAll(Set.copyOf(Files.readAllLines(LIST)));
         assertEquals(Set.of(), now, "List the new fields with -Dtests.protocol.write=true");
     }
 
-    @Test
-    void everyProtoFileIsCompared() throws IOException {
-        var found = new TreeSet<String>();
-        try (Stream<Path> modules = Files.list(Path.of(".."))) {
-            for (Path folder : modules.map(module -> module.resolve("src/main/protobuf"))
-                    .filter(Files::isDirectory)
-                    .toList())
-                try (Stream<Path> files = Files.list(folder)) {
-                    files.forEach(file -> found.add(file.getFileName().toString()));
-                }
-        }
-        assertEquals(found, files().keySet());
-    }
-
-    @Test
-    void findsChangedFieldsAndAdditionsToAnOldVersion() {
-        Map<String, Integer> listed = Map.of("A 1 id int64", 2);
-        assertEquals(List.of(), breaches(listed, Set.of("A 1 id int64", "A 2 name string"), 3));
-        assertTrue(breaches(listed, Set.of("A 1 id int64", "A 2 name string"), 2)
-                .getFirst()
-                .startsWith("A 2 name string is new"));
-        assertTrue(breaches(listed, Set.of("A 1 id string"), 3).getFirst().startsWith("A 1 id int64 was changed"));
-    }
-
-    private static List<String> breaches(Map<String, Integer> listed, Set<String> now, int newestProtocol) {
-        var found = new ArrayList<String>();
-        for (String field : listed.keySet())
-            if (!now.contains(field))
-                found.add(
-                        field + " was changed or removed, but earlier releases use it. Keep it, and add a new field.");
-        if (listed.values().stream().anyMatch(since -> since >= newestProtocol))
-            for (String field : now)
-                if (!listed.containsKey(field))
-                    found.add(
-                            field
-                                    + " is new, but earlier releases speak the same protocol version. Raise ThisRelease.newestProtocol.");
-        return found;
-    }
-
-    private static Map<String, FileDescriptor> files() {
-        var files = new TreeMap<String, FileDescriptor>();
-        for (Descriptor root : List.of(
-                HelloProto.getDescriptor(),
-                FrameProto.getDescriptor(),
-                BulkHeader.getDescriptor(),
-                FileQuestion.getDescriptor(),
-                EntryLogHeader.getDescriptor(),
-                ControlEntryProto.getDescriptor(),
-                ToNodeProto.getDescriptor())) addWithImports(root.getFile(), files);
-        return files;
-    }
-
-    private static void addWithImports(FileDescriptor file, Map<String, FileDescriptor> files) {
-        files.put(file.getName(), file);
-        file.getDependencies().forEach(imported -> addWithImports(imported, files));
-    }
-
-    private static void add(List<Descriptor> messages, List<EnumDescriptor> enums, Set<String> fields) {
-        for (EnumDescriptor type : enums)
-            type.getValues()
-                    .forEach(value ->
-                            fields.add(name(type.getFullName()) + " " + value.getNumber() + " " + value.getName()));
-        for (Descriptor message : messages) {
-            message.getFields().forEach(field -> fields.add(describe(field)));
-            add(message.getNestedTypes(), message.getEnumTypes(), fields);
+    private static void add(Descriptor message, Set<Descriptor> seen, Set<String> fields) {
+        if (!seen.add(message)) return;
+        for (FieldDescriptor field : message.getFields()) {
+            fields.add(describe(field));
+            if (field.getType() == FieldDescriptor.Type.MESSAGE) add(field.getMessageType(), seen, fields);
+            if (field.getType() == FieldDescriptor.Type.ENUM)
+                for (EnumValueDescriptor value : field.getEnumType().getValues())
+                    fields.add(name(value.getType().getFullName()) + " " + value.getNumber() + " " + value.getName());
         }
     }
 

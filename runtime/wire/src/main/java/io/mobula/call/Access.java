@@ -52,8 +52,8 @@ public record Access(Token token, Optional<TlsDialing> tls, Optional<ProjectName
     }
 
     /** A dialer for the process that has these credentials. */
-    public Dialer dialer(VersionRange versions, Identity self) {
-        return new Dialer(versions, self, tls, Optional.empty(), tunnels);
+    public Dialer dialer(Identity self) {
+        return new Dialer(self, tls, Optional.empty(), tunnels);
     }
 
     private static final class ReadOnce implements TlsDialing.Source {

@@ -9,7 +9,7 @@ public sealed interface Answer {
      *
      * @param received the highest sequence number that the acceptor has received in the session; 0 for other purposes
      */
-    record Welcome(int version, ProcessId self, long received) implements Answer {}
+    record Welcome(ProcessId self, long received) implements Answer {}
 
     record Reject(RejectCode code, String text) implements Answer {}
 }

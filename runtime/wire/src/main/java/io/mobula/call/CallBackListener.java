@@ -30,7 +30,7 @@ public final class CallBackListener {
                 ? new Gate.Verdict.Admitted(self)
                 : new Gate.Verdict.Rejected(RejectCode.HELLO_INVALID, "a driver takes only sessions and bulk data");
         var services = new Listener.Services(gate, sessions, bulk, (_, _) -> {});
-        acceptor = new HandshakeAcceptor(VersionRange.CURRENT, services, Optional.empty());
+        acceptor = new HandshakeAcceptor(services, Optional.empty());
     }
 
     /** Takes one connection from the node, in the background. After a failure, the other driver dials again. */

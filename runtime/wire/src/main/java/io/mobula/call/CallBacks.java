@@ -43,9 +43,7 @@ public final class CallBacks {
                     .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (CompletionException _) {
-            throw new SocketTimeoutException("that program did not call back within " + timeout.toMillis()
-                    + " ms. If it or a node runs a release before protocol version "
-                    + Purpose.CallBack.SINCE_PROTOCOL + ", upgrade it");
+            throw new SocketTimeoutException("that program did not call back within " + timeout.toMillis() + " ms");
         } finally {
             waiters.remove(waiter);
         }

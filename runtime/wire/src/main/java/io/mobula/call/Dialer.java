@@ -5,6 +5,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.SessionException;
 import io.mobula.core.id.ProcessId;
+import io.mobula.release.ThisRelease;
 import io.mobula.ssh.Tunnel;
 import io.mobula.ssh.Tunnels;
 import io.mobula.tls.TlsErrorText;
@@ -30,36 +31,29 @@ import javax.net.ssl.SSLException;
  * <p>Thread safety: any thread; blocks the caller up to the timeout.
  */
 public final class Dialer {
-    private final VersionRange versions;
     private final Identity self;
     private final Optional<TlsDialing> tls;
     private final Optional<ProcessId> forwardedBy;
     private final Optional<Tunnels> tunnels;
 
     /** Dials without TLS. */
-    public Dialer(VersionRange versions, Identity self) {
-        this(versions, self, Optional.empty());
+    public Dialer(Identity self) {
+        this(self, Optional.empty());
     }
 
     /** @param tls the TLS settings for TCP; Unix sockets use no TLS */
-    public Dialer(VersionRange versions, Identity self, Optional<TlsDialing> tls) {
-        this(versions, self, tls, Optional.empty());
+    public Dialer(Identity self, Optional<TlsDialing> tls) {
+        this(self, tls, Optional.empty());
     }
 
     /** @param forwardedBy the node that dials, if it does so in the name of another process */
-    Dialer(VersionRange versions, Identity self, Optional<TlsDialing> tls, Optional<ProcessId> forwardedBy) {
-        this(versions, self, tls, forwardedBy, Optional.empty());
+    Dialer(Identity self, Optional<TlsDialing> tls, Optional<ProcessId> forwardedBy) {
+        this(self, tls, forwardedBy, Optional.empty());
     }
 
-    Dialer(
-            VersionRange versions,
-            Identity self,
-            Optional<TlsDialing> tls,
-            Optional<ProcessId> forwardedBy,
-            Optional<Tunnels> tunnels) {
+    Dialer(Identity self, Optional<TlsDialing> tls, Optional<ProcessId> forwardedBy, Optional<Tunnels> tunnels) {
         this.tunnels = tunnels;
         this.forwardedBy = forwardedBy;
-        this.versions = versions;
         this.self = self;
         this.tls = tls;
     }
@@ -209,7 +203,6 @@ public final class Dialer {
         if (address.project().isEmpty()) return this;
         Token shown = ProjectTokens.forExecutorOf(address.project().get(), self.token());
         return new Dialer(
-                versions,
                 new Identity(self.cluster(), shown, self.sender(), self.jobCapability(), self.host()),
                 tls,
                 forwardedBy,
@@ -243,7 +236,7 @@ public final class Dialer {
     private Answer shakeHands(Conduit channel, Purpose purpose, long deadline)
             throws IOException, FrameInvalidException {
         try (HandshakeIo io = new HandshakeIo(channel, deadline)) {
-            io.write(HandshakeCodec.encode(new Hello(versions, self, purpose, forwardedBy)));
+            io.write(HandshakeCodec.encode(new Hello(ThisRelease.protocol(), self, purpose, forwardedBy)));
             return HandshakeCodec.answer(io.read());
         } catch (SSLException e) { // the acceptor may refuse this side's certificate after the handshake has ended here
             throw new TlsRefusedException(TlsErrorText.reason(e), e);
@@ -261,10 +254,7 @@ public final class Dialer {
      * Checks that the right process answered. The acceptor checks this, too, but another program may listen at the
      * address.
      */
-    private void checkIsMeant(Answer.Welcome welcome, Purpose purpose) throws FrameInvalidException, RejectedException {
-        if (welcome.version() < versions.min() || welcome.version() > versions.max())
-            throw new FrameInvalidException("the acceptor chose protocol version " + welcome.version()
-                    + ", where this side speaks " + versions);
+    private void checkIsMeant(Answer.Welcome welcome, Purpose purpose) throws RejectedException {
         if (purpose instanceof Purpose.ToProcess meant && !meant.to().equals(welcome.self()))
             throw new RejectedException(new Answer.Reject(
                     RejectCode.STALE_INCARNATION, "this is " + welcome.self() + ", not " + meant.to()));

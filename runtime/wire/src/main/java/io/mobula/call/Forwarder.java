@@ -18,7 +18,7 @@ import org.slf4j.Logger;
  * @param addresses of the processes in this node's view
  * @param drivers the way to drivers, which have no address
  */
-public record Forwarder(VersionRange versions, Optional<TlsDialing> tls, PeerAddresses addresses, CallBacks drivers) {
+public record Forwarder(Optional<TlsDialing> tls, PeerAddresses addresses, CallBacks drivers) {
     private static final Logger LOG = LazyLogger.of(Forwarder.class);
     private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
     private static final int BUFFER_BYTES = 64 << 10;
@@ -33,21 +33,18 @@ public record Forwarder(VersionRange versions, Optional<TlsDialing> tls, PeerAdd
     /** Dials the process that is meant, in the name of the sender. */
     Dialer.Dialed dial(ProcessId self, Hello hello, Purpose.ToProcess purpose)
             throws IOException, FrameInvalidException, RejectedException {
-        // The process must not take the sender for a newer one than it is.
-        var both = new VersionRange(
-                versions.min(), Math.min(versions.max(), hello.versions().max()));
-        if (!purpose.to().isNode()) return dialDriver(self, both, hello.from(), purpose);
+        if (!purpose.to().isNode()) return dialDriver(self, hello.from(), purpose);
         Address address = addresses.of(purpose.to()).orElseThrow(() -> new IOException("it has just left"));
-        return new Dialer(both, hello.from(), tls, Optional.of(self)).dialOnce(address, purpose, DIAL_TIMEOUT);
+        return new Dialer(hello.from(), tls, Optional.of(self)).dialOnce(address, purpose, DIAL_TIMEOUT);
     }
 
     /** The driver gets no credentials of the sender: it trusts this node, which has checked them. */
-    private Dialer.Dialed dialDriver(ProcessId self, VersionRange both, Identity sender, Purpose.ToProcess purpose)
+    private Dialer.Dialed dialDriver(ProcessId self, Identity sender, Purpose.ToProcess purpose)
             throws IOException, FrameInvalidException, RejectedException {
         var named = Identity.of(sender.cluster(), Token.of(""), sender.sender().orElseThrow(), sender.host());
         Conduit calledBack = drivers.await(purpose.to(), DIAL_TIMEOUT);
         try {
-            return new Dialer(both, named, tls, Optional.of(self))
+            return new Dialer(named, tls, Optional.of(self))
                     .greet(calledBack, purpose, System.nanoTime() + DIAL_TIMEOUT.toNanos());
         } catch (IOException | FrameInvalidException | RejectedException | RuntimeException e) {
             calledBack.close();

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -41,21 +40,14 @@ final class HandshakeAcceptor {
          * Accepts the connection.
          *
          * @param self the process to which the dialer is connected
-         * @param version the version with that process, if the connection is forwarded to it
          */
-        record Welcome(ProcessId self, long received, OptionalInt version, Next then) implements Plan {
-            Welcome(ProcessId self, long received, Next then) {
-                this(self, received, OptionalInt.empty(), then);
-            }
-        }
+        record Welcome(ProcessId self, long received, Next then) implements Plan {}
     }
 
-    private final VersionRange versions;
     private final Listener.Services services;
     private final Optional<TlsAnswering> tls;
 
-    HandshakeAcceptor(VersionRange versions, Listener.Services services, Optional<TlsAnswering> tls) {
-        this.versions = versions;
+    HandshakeAcceptor(Listener.Services services, Optional<TlsAnswering> tls) {
         this.services = services;
         this.tls = tls;
     }
@@ -111,15 +103,14 @@ final class HandshakeAcceptor {
     }
 
     private Optional<Next> receive(HandshakeIo io, Conduit channel, Hello hello) throws IOException {
-        OptionalInt version = versions.newestCommon(hello.versions());
-        if (version.isEmpty()) {
+        if (hello.protocol() != ThisRelease.protocol()) {
             String text =
-                    "the node runs release %s with protocol %s, and the program, command or node that connects is too %s: it speaks %s"
+                    "the node runs release %s with protocol version %d, and the program, command or node that connects is too %s: it has version %d"
                             .formatted(
                                     ThisRelease.name(),
-                                    versions,
-                                    hello.versions().max() < versions.min() ? "old" : "new",
-                                    hello.versions());
+                                    ThisRelease.protocol(),
+                                    hello.protocol() < ThisRelease.protocol() ? "old" : "new",
+                                    hello.protocol());
             return refuse(io, new Answer.Reject(RejectCode.VERSION_MISMATCH, text), hello.from());
         }
         return switch (services.gate().admit(hello)) {
@@ -132,8 +123,7 @@ final class HandshakeAcceptor {
                         yield Optional.empty();
                     }
                     case Plan.Welcome welcome -> {
-                        io.write(HandshakeCodec.encode(new Answer.Welcome(
-                                welcome.version().orElse(version.getAsInt()), welcome.self(), welcome.received())));
+                        io.write(HandshakeCodec.encode(new Answer.Welcome(welcome.self(), welcome.received())));
                         yield Optional.of(welcome.then());
                     }
                 };
@@ -200,7 +190,6 @@ final class HandshakeAcceptor {
             return new Plan.Welcome(
                     beyond.welcome().self(),
                     beyond.welcome().received(),
-                    OptionalInt.of(beyond.welcome().version()),
                     channel -> Forwarder.join(sender, channel, beyond.channel()));
         } catch (RejectedException e) {
             return new Plan.Refuse(e.code(), e.getMessage());

@@ -25,8 +25,8 @@ final class HandshakeCodec {
     static byte[] encode(Hello hello) {
         Identity from = hello.from();
         HelloProto.Builder proto = HelloProto.newBuilder()
-                .setMinVersion(hello.versions().min())
-                .setMaxVersion(hello.versions().max())
+                .setMinVersion(hello.protocol())
+                .setMaxVersion(hello.protocol())
                 .setClusterHigh(from.cluster().getMostSignificantBits())
                 .setClusterLow(from.cluster().getLeastSignificantBits())
                 .setToken(from.token().bytes())
@@ -59,7 +59,7 @@ final class HandshakeCodec {
         try {
             HelloProto proto = HelloProto.parseFrom(bytes);
             return new Hello(
-                    new VersionRange(proto.getMinVersion(), proto.getMaxVersion()),
+                    proto.getMaxVersion(),
                     identity(proto),
                     purpose(proto),
                     proto.hasForwardedBy()
@@ -105,7 +105,6 @@ final class HandshakeCodec {
         switch (answer) {
             case Answer.Welcome welcome ->
                 proto.setWelcome(WelcomeProto.newBuilder()
-                        .setVersion(welcome.version())
                         .setSelf(CommonProtos.process(welcome.self()))
                         .setReceived(welcome.received()));
             case Answer.Reject reject ->
@@ -129,7 +128,7 @@ final class HandshakeCodec {
     }
 
     private static Answer welcome(WelcomeProto proto) {
-        return new Answer.Welcome(proto.getVersion(), CommonProtos.process(proto.getSelf()), proto.getReceived());
+        return new Answer.Welcome(CommonProtos.process(proto.getSelf()), proto.getReceived());
     }
 
     private static Answer reject(RejectProto proto) {

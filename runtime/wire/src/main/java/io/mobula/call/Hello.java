@@ -6,6 +6,7 @@ import java.util.Optional;
 /**
  * The dialer's first message in the handshake.
  *
+ * @param protocol the dialer's protocol version
  * @param forwardedBy the node that has verified the sender and dials in its name; empty for a direct connection
  */
-public record Hello(VersionRange versions, Identity from, Purpose purpose, Optional<ProcessId> forwardedBy) {}
+public record Hello(int protocol, Identity from, Purpose purpose, Optional<ProcessId> forwardedBy) {}

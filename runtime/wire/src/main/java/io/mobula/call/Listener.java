@@ -83,8 +83,8 @@ public final class Listener implements AutoCloseable {
      *
      * @throws ConnectionException PORT_IN_USE if another process has the port or the socket file
      */
-    public static Listener open(Places places, VersionRange versions, Services services) {
-        return open(places, versions, services, Optional.empty());
+    public static Listener open(Places places, Services services) {
+        return open(places, services, Optional.empty());
     }
 
     /**
@@ -92,14 +92,13 @@ public final class Listener implements AutoCloseable {
      *
      * @param tls the TLS settings; if present, the TCP port accepts only TLS
      */
-    public static Listener open(Places places, VersionRange versions, Services services, Optional<TlsAnswering> tls) {
-        return open(BoundSockets.bind(places), versions, services, tls);
+    public static Listener open(Places places, Services services, Optional<TlsAnswering> tls) {
+        return open(BoundSockets.bind(places), services, tls);
     }
 
     /** Starts to accept on sockets that were bound earlier. Closing the listener closes them. */
-    public static Listener open(
-            BoundSockets sockets, VersionRange versions, Services services, Optional<TlsAnswering> tls) {
-        Listener listener = new Listener(new HandshakeAcceptor(versions, services, tls), sockets);
+    public static Listener open(BoundSockets sockets, Services services, Optional<TlsAnswering> tls) {
+        Listener listener = new Listener(new HandshakeAcceptor(services, tls), sockets);
         sockets.channels().forEach(listener::start);
         return listener;
     }

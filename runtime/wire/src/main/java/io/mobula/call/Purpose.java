@@ -43,9 +43,7 @@ public sealed interface Purpose {
      * A driver's answer to a node that wants to forward a connection to it. After this handshake the roles change: the
      * node sends the other driver's Hello (ATT-8).
      */
-    record CallBack(ProcessId to) implements ToProcess {
-        public static final int SINCE_PROTOCOL = 5;
-    }
+    record CallBack(ProcessId to) implements ToProcess {}
 
     /** Connects a driver or a command line to any node. */
     record Attach() implements Purpose {}

@@ -2,7 +2,7 @@ package io.mobula.release;
 
 import java.util.Objects;
 
-/** The release that this process runs. ADR 40 says when its protocol versions change. */
+/** The release that this process runs. ADR 40 says when its protocol version changes. */
 public final class ThisRelease {
 
     private ThisRelease() {}
@@ -11,12 +11,8 @@ public final class ThisRelease {
         return Objects.requireNonNullElse(ThisRelease.class.getPackage().getImplementationVersion(), "development");
     }
 
-    /** The oldest protocol version that this release still speaks. */
-    public static int oldestProtocol() {
-        return 2;
-    }
-
-    public static int newestProtocol() {
-        return 7;
+    /** All processes of a cluster must have the same. It is also the version of the data that this release writes. */
+    public static int protocol() {
+        return 8;
     }
 }

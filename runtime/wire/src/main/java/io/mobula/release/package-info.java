@@ -1,5 +1,5 @@
 /**
- * The name and the protocol versions of this build.
+ * The name and the protocol version of this build.
  *
  * <p>Depends only on the JDK.
  */

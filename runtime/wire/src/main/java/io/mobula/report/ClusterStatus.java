@@ -86,7 +86,6 @@ public record ClusterStatus(
      * A program that is connected to the cluster.
      *
      * @param home name of the node that the driver is connected to
-     * @param protocol the newest protocol version that its release speaks
      */
-    public record Driver(String id, String name, String home, long connectedMillis, int protocol, String project) {}
+    public record Driver(String id, String name, String home, long connectedMillis, String project) {}
 }

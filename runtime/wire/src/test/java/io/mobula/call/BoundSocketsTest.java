@@ -61,8 +61,7 @@ class BoundSocketsTest {
             driver.sessionTo(TestPlane.NODE).send(TestPlane.number(7));
             tcp.shutdownOutput();
             unix.shutdownOutput();
-            try (var _ = Listener.open(
-                    sockets, VersionRange.CURRENT, new Listener.Services(gate, node, none, none), Optional.empty())) {
+            try (var _ = Listener.open(sockets, new Listener.Services(gate, node, none, none), Optional.empty())) {
                 TestPlane.until("the early frame arrives", () -> received.get() == 7);
                 // The listener accepts these two, finds no handshake and closes them.
                 assertEquals(-1, tcp.read(ByteBuffer.allocate(1)));

@@ -6,6 +6,7 @@ import static io.mobula.call.TestPlane.NODE;
 import static io.mobula.call.TestPlane.TOKEN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,16 +14,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
+import io.mobula.release.ThisRelease;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,7 +64,7 @@ class HandshakeTest {
     @Test
     void admitsAMemberOfTheCluster() throws IOException {
         Dialer.Dialed dialed = TestPlane.dialer(DRIVER).dial(listener.address(), new Purpose.Attach(), TIMEOUT);
-        assertEquals(new Answer.Welcome(VersionRange.CURRENT.max(), NODE, 0), dialed.welcome());
+        assertEquals(new Answer.Welcome(NODE, 0), dialed.welcome());
         assertTrue(dialed.channel().socket().isBlocking());
         dialed.channel().close();
     }
@@ -70,7 +72,7 @@ class HandshakeTest {
     @Test
     void refusesAWrongTokenBeforeItSaysAnythingElse() {
         Identity wrong = Identity.of(UUID.randomUUID(), Token.of("guess"), DRIVER, HOST);
-        Dialer dialer = new Dialer(VersionRange.CURRENT, wrong);
+        Dialer dialer = new Dialer(wrong);
         assertRefused(ErrorCode.TOKEN_REFUSED, "the token is not this cluster's", dialer, new Purpose.Attach());
         assertFalse(wrong.toString().contains("guess"));
         assertEquals("Token[hidden]", wrong.token().toString());
@@ -79,37 +81,37 @@ class HandshakeTest {
     @Test
     void refusesAnotherCluster() {
         Identity other = Identity.of(new UUID(9, 9), TOKEN, DRIVER, HOST);
-        Dialer dialer = new Dialer(VersionRange.CURRENT, other);
+        Dialer dialer = new Dialer(other);
         assertRefused(ErrorCode.CLUSTER_MISMATCH, "this is cluster " + CLUSTER, dialer, new Purpose.Attach());
     }
 
     @Test
     void aNewcomerMayAttachToWhicheverClusterHasItsToken() throws IOException {
         Identity newcomer = new Identity(ClusterGate.ANY, TOKEN, Optional.empty(), ByteString.EMPTY, HOST);
-        Dialer dialer = new Dialer(VersionRange.CURRENT, newcomer);
+        Dialer dialer = new Dialer(newcomer);
         dialer.dial(listener.address(), new Purpose.Attach(), TIMEOUT).channel().close();
         assertRefused(ErrorCode.CLUSTER_MISMATCH, "this is cluster " + CLUSTER, dialer, new Purpose.Bulk(NODE));
         Identity stranger = new Identity(ClusterGate.ANY, Token.of("guess"), Optional.empty(), ByteString.EMPTY, HOST);
-        assertRefused(
-                ErrorCode.TOKEN_REFUSED,
-                "the token is not",
-                new Dialer(VersionRange.CURRENT, stranger),
-                new Purpose.Attach());
+        assertRefused(ErrorCode.TOKEN_REFUSED, "the token is not", new Dialer(stranger), new Purpose.Attach());
     }
 
     @Test
-    void refusesVersionsThatDoNotMeet() {
-        Identity driver = Identity.of(CLUSTER, TOKEN, DRIVER, HOST);
-        assertRefused(
-                ErrorCode.VERSION_MISMATCH,
-                "too old: it speaks version 1. Run it with the release of the nodes",
-                new Dialer(new VersionRange(1, 1), driver),
-                new Purpose.Attach());
-        assertRefused(
-                ErrorCode.VERSION_MISMATCH,
-                "too new: it speaks versions 900 to 901",
-                new Dialer(new VersionRange(900, 901), driver),
-                new Purpose.Attach());
+    void refusesEveryOtherProtocolVersion() throws Exception {
+        assertRefusesVersion(ThisRelease.protocol() - 1, "too old: it has version " + (ThisRelease.protocol() - 1));
+        assertRefusesVersion(900, "too new: it has version 900");
+    }
+
+    private void assertRefusesVersion(int protocol, String text) throws Exception {
+        var hello =
+                new Hello(protocol, Identity.of(CLUSTER, TOKEN, DRIVER, HOST), new Purpose.Attach(), Optional.empty());
+        try (var socket = SocketChannel.open(new InetSocketAddress(
+                        listener.address().host(), listener.address().port()));
+                var io = new HandshakeIo(Conduit.plain(socket), System.nanoTime() + TIMEOUT.toNanos())) {
+            io.write(HandshakeCodec.encode(hello));
+            var reject = assertInstanceOf(Answer.Reject.class, HandshakeCodec.answer(io.read()));
+            assertEquals(RejectCode.VERSION_MISMATCH, reject.code());
+            assertTrue(reject.text().contains(text), reject.text());
+        }
     }
 
     @Test
@@ -135,15 +137,13 @@ class HandshakeTest {
 
     @Test
     void refusesASessionWithoutASender() {
-        Dialer dialer = new Dialer(
-                VersionRange.CURRENT, new Identity(CLUSTER, TOKEN, Optional.empty(), ByteString.EMPTY, HOST));
+        Dialer dialer = new Dialer(new Identity(CLUSTER, TOKEN, Optional.empty(), ByteString.EMPTY, HOST));
         assertRefused(ErrorCode.FRAME_INVALID, "a session needs a sender", dialer, new Purpose.Open(NODE, 5));
     }
 
     @Test
     void refusesABulkConnectionWithoutASender() {
-        Dialer dialer = new Dialer(
-                VersionRange.CURRENT, new Identity(CLUSTER, TOKEN, Optional.empty(), ByteString.EMPTY, HOST));
+        Dialer dialer = new Dialer(new Identity(CLUSTER, TOKEN, Optional.empty(), ByteString.EMPTY, HOST));
         assertRefused(ErrorCode.FRAME_INVALID, "a bulk connection needs a sender", dialer, new Purpose.Bulk(NODE));
     }
 
@@ -209,7 +209,6 @@ class HandshakeTest {
                 MobulaException.class,
                 () -> Listener.open(
                         new Listener.Places(new InetSocketAddress(taken.host(), taken.port()), Optional.empty()),
-                        VersionRange.CURRENT,
                         new Listener.Services(
                                 hello -> new Gate.Verdict.Admitted(NODE), sessions, (c, h) -> {}, (c, h) -> {})));
         assertEquals(ErrorCode.PORT_IN_USE, e.code());
@@ -240,16 +239,6 @@ class HandshakeTest {
     }
 
     @Test
-    void theNewestCommonVersionIsChosen() {
-        VersionRange here = new VersionRange(2, 4);
-        assertEquals(OptionalInt.of(4), here.newestCommon(new VersionRange(1, 9)));
-        assertEquals(OptionalInt.of(3), here.newestCommon(new VersionRange(3, 3)));
-        assertEquals(OptionalInt.of(2), here.newestCommon(new VersionRange(1, 2)));
-        assertEquals(OptionalInt.empty(), here.newestCommon(new VersionRange(5, 6)));
-        assertEquals(OptionalInt.empty(), here.newestCommon(new VersionRange(1, 1)));
-    }
-
-    @Test
     void everyPurposeAndAnswerSurvivesTheWire() throws FrameInvalidException {
         Identity identity = new Identity(CLUSTER, TOKEN, Optional.of(DRIVER), ByteString.copyFromUtf8("job"), HOST);
         for (Purpose purpose : List.of(
@@ -257,7 +246,7 @@ class HandshakeTest {
                 new Purpose.Resume(NODE, 4, 77),
                 new Purpose.Bulk(NODE),
                 new Purpose.Attach())) {
-            Hello hello = new Hello(new VersionRange(1, 3), identity, purpose, Optional.empty());
+            Hello hello = new Hello(3, identity, purpose, Optional.empty());
             assertEquals(hello, HandshakeCodec.hello(HandshakeCodec.encode(hello)));
         }
         for (RejectCode code : RejectCode.values()) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.core.id.ProcessId;
+import io.mobula.release.ThisRelease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -69,7 +70,10 @@ class ListenerFuzzTest {
     void randomAndCutHandshakesCostTheirOwnConnectionOnly() throws Exception {
         Random random = new Random(42);
         byte[] good = HandshakeCodec.encode(new Hello(
-                VersionRange.CURRENT, TestPlane.dialer(STRANGER).self(), new Purpose.Open(NODE, 99), Optional.empty()));
+                ThisRelease.protocol(),
+                TestPlane.dialer(STRANGER).self(),
+                new Purpose.Open(NODE, 99),
+                Optional.empty()));
         for (int i = 0; i < STRANGERS; i++) {
             try (SocketChannel stranger = connect()) {
                 ByteBuffer bytes = ByteBuffer.allocate(8 + good.length);

@@ -161,16 +161,12 @@ class SilenceTest {
         ProcessId other = ProcessId.node(2, 1);
         Sessions nobody = new Sessions(
                 TestPlane.dialer(other), _ -> Optional.empty(), TestPlane.ignore(), () -> false, SessionLimits.DEFAULT);
-        var forwarder = new Forwarder(
-                VersionRange.CURRENT,
-                Optional.empty(),
-                _ -> Optional.of(listener.address()),
-                new CallBacks((_, _) -> {}));
+        var forwarder =
+                new Forwarder(Optional.empty(), _ -> Optional.of(listener.address()), new CallBacks((_, _) -> {}));
         ConnectionConsumer none = (_, _) -> {};
         Gate gate = new ClusterGate(TestPlane.CLUSTER, TestPlane.TOKEN, _ -> new Gate.Verdict.Admitted(other));
         Listener between = Listener.open(
                 new Listener.Places(TestPlane.loopback(), Optional.empty()),
-                VersionRange.CURRENT,
                 new Listener.Services(gate, nobody, none, none, Optional.of(forwarder)));
         try (nobody;
                 between) {

@@ -81,16 +81,12 @@ class StartingPeerTest {
                 TestPlane.dialer(other), _ -> Optional.empty(), TestPlane.ignore(), () -> false, SessionLimits.DEFAULT);
         Listener listener = TestPlane.listen(executor, new Gate.Verdict.Admitted(EXECUTOR), Optional.empty());
         var network = new SilentNetwork(listener.address());
-        var forwarder = new Forwarder(
-                VersionRange.CURRENT,
-                Optional.empty(),
-                _ -> Optional.of(listener.address()),
-                new CallBacks((_, _) -> {}));
+        var forwarder =
+                new Forwarder(Optional.empty(), _ -> Optional.of(listener.address()), new CallBacks((_, _) -> {}));
         ConnectionConsumer none = (_, _) -> {};
         Gate gate = new ClusterGate(TestPlane.CLUSTER, TestPlane.TOKEN, _ -> new Gate.Verdict.Admitted(other));
         Listener between = Listener.open(
                 new Listener.Places(TestPlane.loopback(), Optional.empty()),
-                VersionRange.CURRENT,
                 new Listener.Services(gate, nobody, none, none, Optional.of(forwarder)));
         Address closed = closedPort();
         var addresses = new PeerAddresses() {

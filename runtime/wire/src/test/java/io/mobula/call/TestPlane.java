@@ -58,7 +58,6 @@ final class TestPlane implements AutoCloseable {
         };
         return Listener.open(
                 new Listener.Places(loopback(), unix),
-                VersionRange.CURRENT,
                 new Listener.Services(
                         new ClusterGate(CLUSTER, TOKEN, hello -> isAdmitted(hello) ? verdict : WITHOUT_CAPABILITY),
                         sessions,
@@ -78,9 +77,7 @@ final class TestPlane implements AutoCloseable {
 
     static Dialer dialer(ProcessId self) {
         ByteString capability = self.isNode() ? ByteString.EMPTY : CAPABILITY;
-        return new Dialer(
-                VersionRange.CURRENT,
-                new Identity(CLUSTER, TOKEN, Optional.of(self), capability, Identity.Host.here("test")));
+        return new Dialer(new Identity(CLUSTER, TOKEN, Optional.of(self), capability, Identity.Host.here("test")));
     }
 
     Session toNode() {

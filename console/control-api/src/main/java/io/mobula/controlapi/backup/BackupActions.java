@@ -7,10 +7,8 @@ import io.mobula.backup.BackupManifest;
 import io.mobula.backup.LiveBackup;
 import io.mobula.cli.ClusterTerminal;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.Tokens;
 import io.mobula.cli.text.Figures;
-import io.mobula.journal.JournalExport;
 import io.mobula.report.Counts;
 import io.mobula.run.cli.Console;
 import io.mobula.trigger.core.Cron;
@@ -224,9 +222,6 @@ record BackupActions(Console console) {
         String times = Cron.parse(cron, zone).expression();
         Mobula session = terminal().mobula();
         RunStorage storage = RunStorage.of(session);
-        if (!storage.hasProtocol(JournalExport.SINCE_PROTOCOL))
-            throw new CommandFailed(
-                    "Some nodes run an earlier release, which makes no backups. Finish the upgrade first.");
         var _ = folder.open(name -> session.secrets().read(name).reveal()); // fails without the secrets
         var plan = new BackupRecords.Plan(folder, storage.project().text(), times, zone, keep);
         BackupRecords.of(session).set(new BackupRecords.Schedule(plan, Instant.now(), Optional.empty()));

@@ -11,6 +11,7 @@ import io.mobula.controlapi.operation.Operations;
 import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Reply;
 import io.mobula.credential.Role;
+import io.mobula.release.ThisRelease;
 import io.mobula.report.ClusterMemory;
 import io.mobula.report.NodeUse;
 import io.mobula.report.ProcessUse;
@@ -208,6 +209,7 @@ public record NodeOperations(ClusterReads reads) implements Operations {
                         keeper.applied(),
                         keeper.silentMillis()))
                 .toList();
-        return Reply.json(new Replicas(report.leader(), report.term(), report.protocol(), report.isWhole(), replicas));
+        return Reply.json(
+                new Replicas(report.leader(), report.term(), ThisRelease.protocol(), report.isWhole(), replicas));
     }
 }

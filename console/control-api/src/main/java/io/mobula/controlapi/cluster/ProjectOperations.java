@@ -2,7 +2,6 @@ package io.mobula.controlapi.cluster;
 
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.controlapi.operation.ApiException;
 import io.mobula.controlapi.operation.ApiRequest;
@@ -49,19 +48,12 @@ public record ProjectOperations(ClusterReads reads) implements Operations {
         return RunStorage.of(reads.backend().session());
     }
 
-    /** The registry for a change, which nodes of an earlier release would ignore. */
-    private Projects registry() {
-        if (!storage().hasProtocol(Projects.PROTOCOL)) throw Projects.upgradeNeeded();
-        return storage().projects();
-    }
-
     private Reply list(ApiRequest request) {
         List<Project> own = storage().projects().list().stream()
                 .filter(project -> request.mayRead(project.name()))
                 .toList();
         boolean withUse = Boolean.parseBoolean(request.query("withUse").orElseThrow())
-                && reads.backend().cluster().isPresent()
-                && storage().hasProtocol(Projects.PROTOCOL);
+                && reads.backend().cluster().isPresent();
         return Reply.json(Page.of(own, request.paging())
                 .map(project -> ProjectView.of(
                         project, request, withUse ? Optional.of(use(project.name())) : Optional.empty())));
@@ -81,13 +73,14 @@ public record ProjectOperations(ClusterReads reads) implements Operations {
         Project project = wanted.settings
                 .map(settings -> settings.named(wanted.name))
                 .orElseGet(() -> Project.named(new ProjectName(wanted.name)));
-        if (!registry().create(project))
+        if (!storage().projects().create(project))
             throw ApiException.conflict("The project " + wanted.name + " exists. Change it, or choose another name.");
         return Reply.created(ProjectView.of(project, request, Optional.empty()));
     }
 
     private Reply change(ApiRequest request) {
         Project wanted = request.body(Settings.class).named(request.path("name"));
-        return Reply.json(ProjectView.of(registry().update(wanted.name(), _ -> wanted), request, Optional.empty()));
+        return Reply.json(
+                ProjectView.of(storage().projects().update(wanted.name(), _ -> wanted), request, Optional.empty()));
     }
 }

@@ -47,9 +47,7 @@ public record KeyOperations(Backend backend) implements Operations {
     }
 
     private Reply activity(ApiRequest request) {
-        return Reply.json(admin().activity(name(request), request.query("key"))
-                .orElseThrow(() -> ApiException.conflict(
-                        "Some nodes run an earlier release, which cannot tell. Upgrade all nodes.")));
+        return Reply.json(admin().activity(name(request), request.query("key")));
     }
 
     private Reply interrupt(ApiRequest request) {

@@ -5,7 +5,6 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.controlapi.backup.BackupRecords;
 import io.mobula.controlapi.cluster.ClusterReads;
@@ -56,7 +55,6 @@ public final class MetricOperations implements Operations, RequestListener, Auto
         sources.put("control", () -> Samples.ofControl(cluster.control()));
         sources.put("projects", () -> {
             RunStorage storage = RunStorage.of(backend.session());
-            if (!storage.hasProtocol(Projects.PROTOCOL)) return List.of();
             Map<String, Map<String, Double>> uses = cluster.usage().byProject();
             return storage.projects().list().stream()
                     .flatMap(project -> Samples.ofProject(

@@ -137,8 +137,7 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
         KeyAdmin admin = KeyAdmin.of(backend.session());
         var samples = new ArrayList<Sample>();
         for (KeyAdmin.Name name : admin.names())
-            admin.activity(name, Optional.empty())
-                    .ifPresent(activity -> samples.addAll(Samples.ofKeys(name, activity)));
+            samples.addAll(Samples.ofKeys(name, admin.activity(name, Optional.empty())));
         return samples;
     }
 

@@ -687,7 +687,7 @@ components:
       properties:
         leader: { type: string }
         term: { type: integer, format: int64 }
-        protocol: { type: integer, description: The cluster's protocol version. It rises when all nodes have been upgraded. }
+        protocol: { type: integer, description: The cluster's protocol version. }
         healthy: { type: boolean, description: Whether every replica answers and has nearly all entries. }
         replicas: { type: array, items: { $ref: "#/components/schemas/ControlReplica" } }
     ControlReplica:

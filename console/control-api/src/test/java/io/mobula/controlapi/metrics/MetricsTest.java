@@ -163,7 +163,7 @@ class MetricsTest {
                                 Optional.empty(),
                                 "status 500",
                                 List.of()))),
-                        Samples.ofControl(new ControlReport("left", 1, 2, List.of())),
+                        Samples.ofControl(new ControlReport("left", 1, List.of())),
                         Samples.ofTriggers(List.of(new TriggerStatus(
                                 Trigger.every("beat", Duration.ofSeconds(1)),
                                 "slow",

@@ -23,7 +23,6 @@ import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.Purpose;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.cli.Services;
 import io.mobula.cli.job.ShellRequest;
 import io.mobula.cli.job.Target;
@@ -177,7 +176,6 @@ class NodeRolesProcessIT {
                 assertDenied(() -> other.ask(request).toCompletableFuture().join());
             ClusterView.Executor executor = all.view().executors().getFirst();
             Function<ProcessId, Dialer> as = sender -> rival.dialer(
-                    VersionRange.CURRENT,
                     new Identity(other.cluster(), rival.token(), Optional.of(sender), other.capability(), job.host()));
             Dialer own = as.apply(other.driver());
             for (Purpose purpose : List.of(

@@ -51,7 +51,6 @@ record Questions(Peer peer, Peer.Scope scope) implements Asks {
             case "reserve" -> reserve(in.held(), Strategy.valueOf(in.text()), in.text(), in.held());
             case "free_resources" -> Providers.get().freeResources(session).amounts();
             case "actor_names" -> Providers.get().actorNames(session);
-            case "has_protocol" -> RunStorage.of(session).hasProtocol((int) in.number());
             case "await_sends" -> Providers.get().keys().awaitSends(session).orElse(null);
             case "encrypt" -> RunStorage.of(session).encrypt(in.bytes());
             case "decrypt" -> RunStorage.of(session).decrypt(in.bytes());

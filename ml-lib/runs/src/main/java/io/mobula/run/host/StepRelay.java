@@ -11,7 +11,6 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.Unlisted;
-import io.mobula.run.record.EarlierRecords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Serializable;
@@ -43,19 +42,17 @@ public final class StepRelay implements AutoCloseable {
         this.copying = Thread.ofVirtual().name("mobula-step-relay").start(() -> copy(log));
     }
 
-    /** Empty unless a step runs on this thread. Also empty while a node has an earlier release, which lacks this class. */
+    /** Empty unless a step runs on this thread. */
     public static Optional<StepRelay> open(Mobula mobula) {
         Optional<CurrentRun> run = CurrentRun.find();
         if (run.isEmpty()) return Optional.empty();
-        return ArtifactTracker.find()
-                .filter(step -> step.values().storage().hasProtocol(EarlierRecords.SCHEMAS_SINCE_PROTOCOL))
-                .map(step -> {
-                    ActorHandle<RelayedLines> lines = mobula.actor()
-                            .resources(Resources.none())
-                            .onNode(TaskContext.current().node())
-                            .start(RelayedLines::new);
-                    return new StepRelay(new Sender(lines, run.get().runKey()), step.output());
-                });
+        return ArtifactTracker.find().map(step -> {
+            ActorHandle<RelayedLines> lines = mobula.actor()
+                    .resources(Resources.none())
+                    .onNode(TaskContext.current().node())
+                    .start(RelayedLines::new);
+            return new StepRelay(new Sender(lines, run.get().runKey()), step.output());
+        });
     }
 
     /** Work for another thread of this process, whose output goes to the log of the step on this thread, if there is one. */

@@ -25,9 +25,6 @@ import org.slf4j.LoggerFactory;
 /** Tells a saved sweep or training run which files one of its tasks uses. Only for the thread of the user's code. */
 public final class WorkWatch implements AutoCloseable {
 
-    /** Processes with an earlier protocol lack the class of {@link SeenFiles}. */
-    public static final int SINCE_PROTOCOL = 7;
-
     /** The work runs so many times as long as a look at its files has taken, before the next look. */
     private static final int WORK_PER_LOOK = 50;
 

@@ -53,10 +53,7 @@ public final class ReplicaVariables {
             warn(deployment, real.keySet(), String.valueOf(unfit.getMessage()));
             return Map.of();
         }
-        if (mobula instanceof DetachedProcesses session
-                && session.hasDetachedProcesses(
-                        "Deployment " + deployment + " has environment variables, so each replica"))
-            return Map.copyOf(real);
+        if (mobula instanceof DetachedProcesses session && session.hasDetachedProcesses()) return Map.copyOf(real);
         warn(
                 deployment,
                 real.keySet(),

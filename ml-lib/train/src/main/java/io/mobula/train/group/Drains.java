@@ -2,16 +2,12 @@ package io.mobula.train.group;
 
 import io.mobula.api.Cluster;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.RunStorage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 
 /** The drains of the cluster, as trials and ranks see them. Any thread may use it. */
 public record Drains(Mobula mobula) {
-    /** Nodes with an earlier protocol refuse a report that allows a move. */
-    private static final int MOVES_SINCE_PROTOCOL = 6;
 
     /**
      * Whether the next report should have a checkpoint. Any node counts, because work also depends on the nodes of its
@@ -19,15 +15,6 @@ public record Drains(Mobula mobula) {
      */
     public boolean wantCheckpoint() {
         return !mobula.cluster().draining().isEmpty();
-    }
-
-    /** Whether a report should say now that its code can continue from the checkpoint. */
-    public boolean wantMoves() {
-        try {
-            return wantCheckpoint() && RunStorage.of(mobula).hasProtocol(MOVES_SINCE_PROTOCOL);
-        } catch (CompletionException noLeader) {
-            return false;
-        }
     }
 
     /** The name of one of these nodes that is being drained. */

@@ -47,12 +47,9 @@ public final class WorkFacts {
         return new WorkReader(mobula, work.getClass().getClassLoader()).read(work, function);
     }
 
-    /** The texts for the {@link WorkWatch} of each task. Empty while the cluster has a process of an earlier release. */
-    public static Optional<WorkTexts> textsToWatch(Mobula mobula, Serializable work, Class<?> function) {
-        RunStorage storage = RunStorage.of(mobula);
-        return storage.hasProtocol(WorkWatch.SINCE_PROTOCOL)
-                ? Optional.of(WorkCode.texts(storage, work, function))
-                : Optional.empty();
+    /** The texts for the {@link WorkWatch} of each task. */
+    public static WorkTexts textsToWatch(Mobula mobula, Serializable work, Class<?> function) {
+        return WorkCode.texts(RunStorage.of(mobula), work, function);
     }
 
     public SavedWork toSave() {

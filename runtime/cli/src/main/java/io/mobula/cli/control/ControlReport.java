@@ -7,9 +7,8 @@ import java.util.List;
  *
  * @param leader name of the node that leads the log
  * @param term number of the leader's term; each election adds 1
- * @param protocol the cluster's protocol version
  */
-public record ControlReport(String leader, long term, int protocol, List<Keeper> keepers) {
+public record ControlReport(String leader, long term, List<Keeper> keepers) {
     /** A node that has been silent for this long may be down. */
     static final long SILENT_MILLIS = 3_000;
 

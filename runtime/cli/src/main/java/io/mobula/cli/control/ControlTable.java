@@ -40,7 +40,6 @@ final class ControlTable {
                                 ? "The log keeps working if " + spare + " more of them "
                                         + (spare == 1 ? "fails" : "fail")
                                 : "The log stops working if one more of them fails"));
-        console.line("  The cluster speaks protocol version %d.".formatted(report.protocol()));
         console.line("");
     }
 }

@@ -19,7 +19,7 @@ class ControlReportTest {
     }
 
     private static ControlReport report(Keeper... keepers) {
-        return new ControlReport("a", 3, 2, List.of(keepers));
+        return new ControlReport("a", 3, List.of(keepers));
     }
 
     @Test

@@ -22,7 +22,7 @@ class DrainCommandTest {
     /** Accepts every request and does nothing. */
     private static final ControlSource CONTROL = new ControlSource() {
         private final ControlReport report =
-                new ControlReport("right", 1, 2, List.of(new ControlReport.Keeper("right", "h:3", "a", true, 9, 0)));
+                new ControlReport("right", 1, List.of(new ControlReport.Keeper("right", "h:3", "a", true, 9, 0)));
 
         @Override
         public ControlReport report(Target target) {

@@ -107,7 +107,7 @@ class KubernetesProcessIT {
     }
 
     private static Operator.ControlLog silentFor(long millis) {
-        return () -> new ControlReport("a", 1, 1, List.of(new ControlReport.Keeper("a", "a:1", "a", true, 1, millis)));
+        return () -> new ControlReport("a", 1, List.of(new ControlReport.Keeper("a", "a:1", "a", true, 1, millis)));
     }
 
     private static void markReady(Machine machine, String pod) throws Exception {

@@ -16,7 +16,6 @@ import io.mobula.call.ClusterGate;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.ProjectTokens;
-import io.mobula.call.VersionRange;
 import io.mobula.control.ControlClient;
 import io.mobula.control.EventFeed;
 import io.mobula.core.control.ClusterView;
@@ -184,23 +183,12 @@ public final class Attachment implements AutoCloseable {
                     + timeout.toMillis() + " ms. Check that a majority of the control nodes runs.";
             throw new ConnectionException(e.code(), message, e.getCause());
         }
-        ToDriver.Started started = Link.answer(ToDriver.Started.class, answer, link.node());
-        if (job.project().isPresent()
-                && !job.project().get().equals(started.jobShare().project())) {
-            link.tell(new ToNode.Goodbye());
-            throw new ConnectionException(
-                    ErrorCode.VERSION_MISMATCH,
-                    "The job of project %s did not start: node %s runs a release without projects. Upgrade the cluster"
-                            .formatted(job.project().get(), link.node()),
-                    null);
-        }
-        return started;
+        return Link.answer(ToDriver.Started.class, answer, link.node());
     }
 
     private static Dialer dialer(
             UUID cluster, Optional<ProcessId> driver, ByteString capability, Access access, JobRequest job) {
-        return access.dialer(
-                VersionRange.CURRENT, new Identity(cluster, access.token(), driver, capability, job.host()));
+        return access.dialer(new Identity(cluster, access.token(), driver, capability, job.host()));
     }
 
     public ProcessId driver() {
@@ -302,10 +290,9 @@ public final class Attachment implements AutoCloseable {
         return knowledge.follow(process);
     }
 
-    /** Sends the home a message that has no answer, unless the home is too old to know it. */
+    /** Sends the home a message that has no answer. */
     public void tell(ToNode message) {
-        Link home = current();
-        if (home.protocol() >= message.sinceProtocol()) home.tell(message);
+        current().tell(message);
     }
 
     /** Reports the peers that this driver cannot reach, for {@code mobula status}, now and to each new home. Does not block. */

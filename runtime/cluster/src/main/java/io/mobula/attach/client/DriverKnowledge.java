@@ -69,28 +69,16 @@ final class DriverKnowledge implements AutoCloseable {
         if (process.equals(driver) || feed.latest().follows(process)) return true;
         synchronized (this) {
             if (requests.add(process, known)) home.tellSoon(new ToNode.Follow(List.of(process)));
-            followWithoutAnswer(List.of(process));
             return known.follows(process);
         }
-    }
-
-    /** A home of an earlier release sends all deaths, and no answers. */
-    @SuppressWarnings("ReferenceEquality") // the same object: nothing has changed
-    private void followWithoutAnswer(List<ProcessId> processes) {
-        if (home.selectsDeaths()) return;
-        PublishedState newer = known;
-        for (ProcessId process : processes) newer = newer.following(process);
-        if (newer != known) publish(newer);
     }
 
     /** Turns to another node, and returns the request that makes it the home. New confirmations go there from now on. */
     synchronized ToNode.ResumeJob moveTo(Link candidate, ByteString capability, String name) {
         home = candidate;
         var followed = new ArrayList<ProcessId>();
-        if (candidate.selectsDeaths()) {
-            followed.add(driver);
-            followed.addAll(known.allFollowed());
-        }
+        followed.add(driver);
+        followed.addAll(known.allFollowed());
         return new ToNode.ResumeJob(driver, capability, name, known.progress(), confirmed, followed);
     }
 
@@ -101,7 +89,6 @@ final class DriverKnowledge implements AutoCloseable {
         synchronized (this) {
             handled = confirmed;
             wanted = requests.all(known);
-            followWithoutAnswer(wanted);
         }
         found.tell(new ToNode.Confirm(handled));
         found.tell(new ToNode.Follow(wanted));

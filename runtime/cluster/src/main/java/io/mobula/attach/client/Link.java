@@ -5,7 +5,6 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.Projects;
 import io.mobula.attach.message.AttachCodec;
 import io.mobula.attach.message.AttachCodec.Numbered;
 import io.mobula.attach.message.AttachProtocolException;
@@ -20,7 +19,6 @@ import io.mobula.call.Answer;
 import io.mobula.call.ClusterGate;
 import io.mobula.call.Dialer;
 import io.mobula.call.Purpose;
-import io.mobula.core.control.DeathSelection;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -52,7 +50,6 @@ final class Link implements AutoCloseable {
     private static final Logger LOG = LazyLogger.of(Link.class);
     private final Address node;
     private final ProcessId process;
-    private final int protocol;
     private final Connection connection;
     private final Consumer<StateUpdate> events;
     private volatile Consumer<ToDriver.Relayed> relayed = _ -> {};
@@ -76,7 +73,6 @@ final class Link implements AutoCloseable {
 
     private Link(Address node, Answer.Welcome welcome, Connection connection, Consumer<StateUpdate> events) {
         this.process = welcome.self();
-        this.protocol = welcome.version();
         this.node = node;
         this.connection = connection;
         this.events = events;
@@ -110,8 +106,7 @@ final class Link implements AutoCloseable {
     }
 
     private void show(ProjectName project, Duration timeout) {
-        if (protocol >= Projects.PROTOCOL) ask(new ToNode.Show(project), timeout, ToDriver.Done.class);
-        else if (!project.isDefault()) throw Projects.upgradeNeeded();
+        ask(new ToNode.Show(project), timeout, ToDriver.Done.class);
     }
 
     /** Uses a connection after its handshake. */
@@ -160,15 +155,6 @@ final class Link implements AutoCloseable {
     /** The node at the other end. */
     ProcessId process() {
         return process;
-    }
-
-    int protocol() {
-        return protocol;
-    }
-
-    /** Whether the node may leave deaths out. One of an earlier release sends them all, and does not answer {@link ToNode.Follow}. */
-    boolean selectsDeaths() {
-        return protocol >= DeathSelection.SINCE_PROTOCOL;
     }
 
     private void read() {

@@ -10,7 +10,6 @@ import io.mobula.call.Address;
 import io.mobula.call.ClusterGate;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
-import io.mobula.call.VersionRange;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import java.time.Duration;
@@ -96,6 +95,6 @@ public final class StatusClient {
     static Dialer dialer(UUID cluster, Access access) {
         var nobody = new Identity(
                 cluster, access.token(), Optional.empty(), ByteString.EMPTY, Identity.Host.here("command-line"));
-        return access.dialer(VersionRange.CURRENT, nobody);
+        return access.dialer(nobody);
     }
 }

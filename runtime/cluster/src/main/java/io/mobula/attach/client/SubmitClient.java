@@ -42,11 +42,6 @@ public final class SubmitClient implements AutoCloseable {
         return link.process();
     }
 
-    /** Whether a submission may be sent to this node again after its answer was lost. */
-    public boolean takesRepeatedSubmissions() {
-        return link.protocol() >= SubmitAsk.Submit.ID_SINCE_PROTOCOL;
-    }
-
     /**
      * Sends a request and waits for the answer.
      *

@@ -45,11 +45,6 @@ public final class WatchClient implements AutoCloseable {
         return kind.cast(answer);
     }
 
-    /** The protocol version of this connection. */
-    public int protocol() {
-        return link.protocol();
-    }
-
     public NodeStatus status() {
         return link.ask(new ToNode.Status(), timeout, ToDriver.Status.class).node();
     }

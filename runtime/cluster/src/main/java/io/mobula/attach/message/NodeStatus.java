@@ -92,23 +92,16 @@ public record NodeStatus(
      * A driver that has this node as its home.
      *
      * @param since the time when this node became its home
-     * @param protocol the newest protocol version that it speaks
      * @param waits its tasks and actors that wait for capacity, as it last reported them
      */
     public record HomeDriver(
-            ProcessId process,
-            String name,
-            long pid,
-            Instant since,
-            int protocol,
-            List<String> waits,
-            ProjectName project) {
+            ProcessId process, String name, long pid, Instant since, List<String> waits, ProjectName project) {
         public HomeDriver {
             waits = List.copyOf(waits);
         }
 
-        public HomeDriver(ProcessId process, String name, long pid, Instant since, int protocol) {
-            this(process, name, pid, since, protocol, List.of(), ProjectName.DEFAULT);
+        public HomeDriver(ProcessId process, String name, long pid, Instant since) {
+            this(process, name, pid, since, List.of(), ProjectName.DEFAULT);
         }
 
         /** Whether this is the session of a control API's server, which is not listed as a job. */
@@ -117,11 +110,11 @@ public record NodeStatus(
         }
 
         public HomeDriver waitingFor(List<String> texts) {
-            return new HomeDriver(process, name, pid, since, protocol, texts, project);
+            return new HomeDriver(process, name, pid, since, texts, project);
         }
 
         public HomeDriver in(ProjectName own) {
-            return new HomeDriver(process, name, pid, since, protocol, waits, own);
+            return new HomeDriver(process, name, pid, since, waits, own);
         }
     }
 }

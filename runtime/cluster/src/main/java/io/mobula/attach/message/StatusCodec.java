@@ -54,7 +54,6 @@ final class StatusCodec {
                     .setName(driver.name())
                     .setPid(driver.pid())
                     .setProject(driver.project().toField())
-                    .setProtocol(driver.protocol())
                     .setSinceEpochMillis(driver.since().toEpochMilli())
                     .addAllWaits(driver.waits()));
         }
@@ -83,7 +82,6 @@ final class StatusCodec {
                         driver.getName(),
                         driver.getPid(),
                         Instant.ofEpochMilli(driver.getSinceEpochMillis()),
-                        driver.getProtocol(),
                         driver.getWaitsList(),
                         ProjectName.fromField(driver.getProject())))
                 .toList();

@@ -25,17 +25,13 @@ import java.util.Optional;
 
 /** A message from a driver, an executor or the command line to a node. */
 public sealed interface ToNode {
-    /** The first protocol version that has this message. */
-    default int sinceProtocol() {
-        return 0;
-    }
 
     /**
      * Starts a job. Answered by {@link ToDriver.Started}.
      *
      * @param newest the newest class file in the checked part of the code
      * @param jobShare the requested quota and weight
-     * @param hasOwnToken as in {@link JobRequest}; false from drivers of earlier releases
+     * @param hasOwnToken as in {@link JobRequest}
      */
     record StartJob(
             String name,
@@ -97,12 +93,7 @@ public sealed interface ToNode {
     record Goodbye() implements ToNode {}
 
     /** The driver's JVM runs its shutdown hooks, so the end of this connection counts as a goodbye. There is no answer. */
-    record Exiting() implements ToNode {
-        @Override
-        public int sinceProtocol() {
-            return 7;
-        }
-    }
+    record Exiting() implements ToNode {}
 
     /** A request to the directory. Answered by {@link ToDriver.Replied}. May be repeated at another home node. */
     record AskDirectory(DirectoryRequest request) implements ToNode {}
@@ -158,12 +149,7 @@ public sealed interface ToNode {
     record PendingListed(long question, WatchAnswer.Tasks tasks) implements ToNode {}
 
     /** A driver or an executor reports its part of a job's tasks. There is no answer. */
-    record Report(JobReport report) implements ToNode {
-        @Override
-        public int sinceProtocol() {
-            return 7;
-        }
-    }
+    record Report(JobReport report) implements ToNode {}
 
     /** A message about a driver, from one process of the cluster to another. */
     sealed interface AboutDriver extends ToNode {

@@ -6,7 +6,6 @@ import io.mobula.attach.message.DriverNeed;
 import io.mobula.attach.message.Listening;
 import io.mobula.attach.message.ToDriver;
 import io.mobula.attach.message.ToNode;
-import io.mobula.call.Purpose;
 import io.mobula.core.id.ProcessId;
 import io.mobula.watch.PendingRows;
 import io.mobula.watch.WatchAnswer;
@@ -33,12 +32,10 @@ final class HomeRelay {
     /**
      * A driver that listens here.
      *
-     * @param protocol the newest protocol version that it speaks
      * @param printers the processes that have printed for it
      * @param printing held while lines are written, so that at most one batch of them is ahead of a control event
      */
-    private record Listener(
-            Connection connection, int protocol, Listening how, Set<ProcessId> printers, ReentrantLock printing) {}
+    private record Listener(Connection connection, Listening how, Set<ProcessId> printers, ReentrantLock printing) {}
 
     /** Shorter than the time that the command line waits for a node. */
     private static final Duration PENDING_LIMIT = Duration.ofSeconds(2);
@@ -57,14 +54,13 @@ final class HomeRelay {
         this.threads = threads;
     }
 
-    void listen(ProcessId driver, Connection connection, int protocol, Listening how) {
+    void listen(ProcessId driver, Connection connection, Listening how) {
         listeners.compute(
                 driver,
                 (_, before) -> !connection.isOpen()
                         ? before // a newer connection has taken the lease
                         : new Listener(
                                 connection,
-                                protocol,
                                 how,
                                 before == null ? ConcurrentHashMap.newKeySet() : before.printers(),
                                 new ReentrantLock(true)));
@@ -139,7 +135,6 @@ final class HomeRelay {
     }
 
     private static boolean called(Listener listener, ProcessId from, DriverNeed need) {
-        if (need == DriverNeed.CALL_BACK && listener.protocol() < Purpose.CallBack.SINCE_PROTOCOL) return true;
         if (need != DriverNeed.LINES) return pass(listener, new ToDriver.Dial(from, need));
         listener.printers().add(from);
         return true;

@@ -8,7 +8,6 @@ import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.Projects;
 import io.mobula.attach.message.AttachCodec;
 import io.mobula.attach.message.AttachCodec.Numbered;
 import io.mobula.attach.message.AttachProtocolException;
@@ -63,7 +62,6 @@ final class ServedConnection {
     private final AttachServer.SharedServices services;
     private final Connection connection;
     private final Identity.Host peer;
-    private final int peerProtocol;
     private final Principal caller;
     private final RequestRules rules;
     private final DirectoryRules directory;
@@ -90,7 +88,6 @@ final class ServedConnection {
         if (!caller.grants().allowsEverywhere(Role.VIEWER)) filter = filter.only(caller::mayRead);
         this.connection = connection;
         this.peer = hello.from().host();
-        this.peerProtocol = hello.versions().max();
         this.member = hello.from().sender().filter(ProcessId::isNode);
     }
 
@@ -203,7 +200,7 @@ final class ServedConnection {
             case ToNode.PendingListed reply -> services.relay().pendingListed(reply);
             case ToNode.Report(var report) -> queries().keep(identity("reported tasks"), report);
             case ToNode.Listen(Listening how) -> {
-                services.relay().listen(identity("asked for printed lines"), connection, peerProtocol, how);
+                services.relay().listen(identity("asked for printed lines"), connection, how);
                 answer(message.id(), new ToDriver.Done());
             }
             case ToNode.TellPrinted _ ->
@@ -274,10 +271,6 @@ final class ServedConnection {
                 JavaVersionCheck.refusal(ask, services.control().self());
         if (tooNew.isPresent()) return tooNew.get();
         ProjectName project = ask.project().orElse(chosen);
-        if (!caller.isMember() && peerProtocol < Projects.PROTOCOL)
-            return new ToDriver.Failed(
-                    ErrorCode.VERSION_MISMATCH.name(),
-                    "A program of this release needs the cluster's token. Run it with the release of the nodes.");
         boolean readOnly = !caller.grants().allows(project, Role.RUNNER);
         try {
             services.host().checkProject(project);
@@ -286,14 +279,10 @@ final class ServedConnection {
         }
         JobShare jobShare =
                 ask.jobShare().atMost(services.host().largestQuota()).in(project);
-        boolean knowsProjects =
-                peerProtocol >= Projects.PROTOCOL && services.control().hasProtocol(Projects.PROTOCOL);
-        Optional<String> token = caller.uniqueName()
-                .filter(_ -> ask.hasOwnToken() && services.control().hasProtocol(JobSpec.TOKEN_NAME_SINCE_PROTOCOL));
-        boolean offersFiles = ask.offersFiles() && services.control().hasProtocol(JobSpec.FILES_SINCE_PROTOCOL);
+        Optional<String> token = caller.uniqueName().filter(_ -> ask.hasOwnToken());
         CompletableFuture<ProcessId> starting = services.control()
                 .startJob(new JobSpec(
-                        ask.name(), services.control().self(), ask.code(), jobShare, knowsProjects, token, offersFiles))
+                        ask.name(), services.control().self(), ask.code(), jobShare, token, ask.offersFiles()))
                 .toCompletableFuture();
         try {
             ProcessId driver = starting.get(START_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -383,7 +372,7 @@ final class ServedConnection {
     }
 
     private LeasedDriver leasedDriver(ProcessId driver, String name) {
-        return new LeasedDriver(new HomeDriver(driver, name, peer.pid(), Instant.now(), peerProtocol), peer.id());
+        return new LeasedDriver(new HomeDriver(driver, name, peer.pid(), Instant.now()), peer.id());
     }
 
     private void goodbye() {
@@ -442,7 +431,7 @@ final class ServedConnection {
      * Starts to send events. Called after the answer, so that a driver knows its identity before it learns of deaths.
      */
     private void pushFrom(Progress known, List<ProcessId> followed) {
-        pusher = attached.map(who -> new UpdatePusher.Receiver(who.process(), peerProtocol, known, followed))
+        pusher = attached.map(who -> new UpdatePusher.Receiver(who.process(), known, followed))
                 .map(receiver -> new UpdatePusher(services.control(), services.announcements(), connection, receiver));
         pusher.ifPresent(UpdatePusher::start);
     }

@@ -5,8 +5,6 @@ import io.mobula.attach.message.Connection;
 import io.mobula.attach.message.ToDriver;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.AttachedUpdates;
-import io.mobula.core.control.DeathSelection;
-import io.mobula.core.control.PublishedState;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.control.StateUpdate;
@@ -23,9 +21,6 @@ final class UpdatePusher {
     private final Connection connection;
     private final Semaphore news = new Semaphore(0);
 
-    /** Whether the process is of a release that needs every death. */
-    private final boolean needsAllDeaths;
-
     /** Guarded by itself. */
     private final AttachedUpdates updates;
 
@@ -34,19 +29,15 @@ final class UpdatePusher {
     /**
      * A process, as far as its updates depend on it.
      *
-     * @param protocol the newest protocol version that it speaks
      * @param followed the drivers and executors that it has followed through its last home
      */
-    record Receiver(ProcessId process, int protocol, Progress known, List<ProcessId> followed) {}
+    record Receiver(ProcessId process, Progress known, List<ProcessId> followed) {}
 
     UpdatePusher(ControlClient control, Announcements announcements, Connection connection, Receiver receiver) {
         this.control = control;
         this.announcements = announcements;
         this.connection = connection;
-        this.needsAllDeaths = receiver.protocol() < DeathSelection.SINCE_PROTOCOL;
-        this.updates = needsAllDeaths
-                ? AttachedUpdates.withAllDeaths(receiver.known(), UpdateLimit.MESSAGE)
-                : AttachedUpdates.of(receiver.known(), receiver.followed(), UpdateLimit.MESSAGE);
+        this.updates = AttachedUpdates.of(receiver.known(), receiver.followed(), UpdateLimit.MESSAGE);
         this.thread = Threads.virtual("attach-push-" + receiver.process()).unstarted(this::push);
     }
 
@@ -69,7 +60,6 @@ final class UpdatePusher {
 
     private void push() {
         Runnable wake = news::release;
-        Runnable needEnds = needsAllDeaths ? control.hearAllDeaths() : () -> {};
         announcements.add(wake);
         try {
             while (connection.isOpen()) {
@@ -84,15 +74,12 @@ final class UpdatePusher {
             Thread.currentThread().interrupt();
         } finally {
             announcements.remove(wake);
-            needEnds.run();
         }
     }
 
-    private StateUpdate next() throws IOException {
+    private StateUpdate next() {
         synchronized (updates) {
-            PublishedState latest = control.published();
-            if (updates.isLost(latest)) throw new IOException("its process has been dead for long");
-            return updates.next(latest, control::follow);
+            return updates.next(control.published(), control::follow);
         }
     }
 }

@@ -29,7 +29,6 @@ import io.mobula.call.SessionHandler;
 import io.mobula.call.SessionLimits;
 import io.mobula.call.Sessions;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.control.ControlClient;
@@ -137,12 +136,11 @@ final class AttachNodes implements AutoCloseable {
         Node(Optional<Path> unix) {
             leases = new DriverLeases(this, HOST_ID, timing);
             server = new AttachServer(this, this, leases, new Capabilities(CLUSTER, TOKEN), timing, Optional.empty());
-            var dialer = new Dialer(VersionRange.CURRENT, Identity.of(CLUSTER, TOKEN, self(), HERE));
+            var dialer = new Dialer(Identity.of(CLUSTER, TOKEN, self(), HERE));
             sessions = new Sessions(
                     dialer, peer -> Optional.empty(), new NoOpReader(), () -> false, SessionLimits.DEFAULT);
             listener = Listener.open(
                     new Listener.Places(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), unix),
-                    VersionRange.CURRENT,
                     new Listener.Services(gate(), sessions, server, server));
         }
 
@@ -337,7 +335,6 @@ final class AttachNodes implements AutoCloseable {
         };
         return Listener.open(
                 new Listener.Places(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty()),
-                VersionRange.CURRENT,
                 new Listener.Services(real.gate(), real.sessions, mute, mute));
     }
 
@@ -358,7 +355,7 @@ final class AttachNodes implements AutoCloseable {
     /** A driver's connection that does not reconnect. */
     Link link(Node to, Identity.Host host) {
         var identity = new Identity(ClusterGate.ANY, TOKEN, Optional.empty(), ByteString.EMPTY, host);
-        return Link.open(new Dialer(VersionRange.CURRENT, identity), to.address(), PATIENCE, timing, _ -> {});
+        return Link.open(new Dialer(identity), to.address(), PATIENCE, timing, _ -> {});
     }
 
     ProcessId startOver(Link link) {

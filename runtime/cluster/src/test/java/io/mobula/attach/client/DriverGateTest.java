@@ -16,7 +16,6 @@ import io.mobula.attach.server.Capabilities;
 import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.Purpose;
-import io.mobula.call.VersionRange;
 import io.mobula.core.id.ProcessId;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,10 +56,7 @@ class DriverGateTest {
 
     private void dial(ProcessId sender, ByteString capability, Purpose purpose) throws IOException {
         var identity = new Identity(CLUSTER, TOKEN, Optional.of(sender), capability, HERE);
-        new Dialer(VersionRange.CURRENT, identity)
-                .dial(node.address(), purpose, PATIENCE)
-                .channel()
-                .close();
+        new Dialer(identity).dial(node.address(), purpose, PATIENCE).channel().close();
     }
 
     @Test

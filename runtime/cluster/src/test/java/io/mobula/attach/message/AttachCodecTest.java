@@ -110,7 +110,7 @@ class AttachCodecTest {
         var status = new NodeStatus(
                 figures,
                 List.of(new HomeDriver(
-                        DRIVER, "job", 77, Instant.ofEpochMilli(88), 2, List.of("3 actors wait"), ProjectName.DEFAULT)),
+                        DRIVER, "job", 77, Instant.ofEpochMilli(88), List.of("3 actors wait"), ProjectName.DEFAULT)),
                 Optional.of(Instant.ofEpochMilli(99)),
                 List.of(),
                 Optional.empty(),

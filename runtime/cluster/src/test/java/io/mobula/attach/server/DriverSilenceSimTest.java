@@ -62,7 +62,7 @@ class DriverSilenceSimTest {
         home = apply(new ControlEntry.NodeJoined(new UUID(1, 1), description, NodeRole.CONTROL, LEADER));
         driver = apply(new ControlEntry.JobStarted(new UUID(1, 2), new Job("job", home, List.of())));
         leader = new LeaderDecisions(LEADER, new SilenceLimits(3_000 * MS, GRACE), state, now);
-        holder = table.take(new LeasedDriver(new HomeDriver(driver, "job", 42, Instant.EPOCH, 2), "elsewhere"), now);
+        holder = table.take(new LeasedDriver(new HomeDriver(driver, "job", 42, Instant.EPOCH), "elsewhere"), now);
     }
 
     /** Advances the home and the leader by one step. Returns the driver's death once it is decided. */

@@ -25,7 +25,7 @@ class LeaseTableTest {
             new LeaseTable.Host("here", "left"), new LeaseTable.Limits(QUIET, GRACE, LOOK), _ -> wantsCpu);
 
     private static LeasedDriver on(String hostId) {
-        return new LeasedDriver(new HomeDriver(DRIVER, "job", 42, Instant.EPOCH, 2), hostId);
+        return new LeasedDriver(new HomeDriver(DRIVER, "job", 42, Instant.EPOCH), hostId);
     }
 
     private void assertNothingDue() {

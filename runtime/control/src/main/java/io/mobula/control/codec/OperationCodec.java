@@ -65,7 +65,6 @@ public final class OperationCodec {
             case OperationAnswer.Reported reported -> {
                 var inner = OperationAnswerProto.Reported.newBuilder()
                         .setLeader(reported.leader())
-                        .setProtocol(reported.protocol())
                         .setTerm(reported.term());
                 for (OperationAnswer.Keeper keeper : reported.keepers())
                     inner.addKeepers(OperationAnswerProto.Keeper.newBuilder()
@@ -88,7 +87,6 @@ public final class OperationCodec {
                 new OperationAnswer.Reported(
                         proto.getReported().getLeader(),
                         proto.getReported().getTerm(),
-                        proto.getReported().getProtocol(),
                         proto.getReported().getKeepersList().stream()
                                 .map(OperationCodec::keeper)
                                 .toList());

@@ -47,20 +47,20 @@ public final class RecordCodec {
                 proto.getName(), proto.getHost(), proto.getAddress(), proto.getUnixSocket(), capacity, proto.getPid());
     }
 
-    /** Empty for {@link Release#EARLIEST}, whose records have no such field. */
+    /** Empty for {@link Release#UNKNOWN}, whose records have no such field. */
     public static Optional<ReleaseProto> release(Release release) {
-        if (release.equals(Release.EARLIEST)) return Optional.empty();
+        if (release.equals(Release.UNKNOWN)) return Optional.empty();
         return Optional.of(ReleaseProto.newBuilder()
                 .setName(release.name())
-                .setOldestProtocol(release.oldestProtocol())
-                .setNewestProtocol(release.newestProtocol())
+                .setOldestProtocol(release.protocol())
+                .setNewestProtocol(release.protocol())
                 .build());
     }
 
     public static Release release(ReleaseProto proto) {
         return proto.getNewestProtocol() == 0
-                ? Release.EARLIEST
-                : new Release(proto.getName(), proto.getOldestProtocol(), proto.getNewestProtocol());
+                ? Release.UNKNOWN
+                : new Release(proto.getName(), proto.getNewestProtocol());
     }
 
     public static ListedNodeProto listed(ClusterView.Node node) {
@@ -125,7 +125,7 @@ public final class RecordCodec {
         if (job.jobShare().weight() != Share.EQUAL)
             proto.setWeight(job.jobShare().weight());
         if (job.jobShare().isCapped()) proto.setQuota(job.jobShare().quota());
-        proto.setProject(job.jobShare().project().toField()).setKnowsProjects(job.knowsProjects());
+        proto.setProject(job.jobShare().project().toField());
         job.tokenName().ifPresent(proto::setTokenName);
         proto.setOffersFiles(job.offersFiles());
         for (Job.CodePart part : job.code()) {
@@ -145,7 +145,6 @@ public final class RecordCodec {
                         .map(part -> new Job.CodePart(part.getName(), part.getSha256(), part.getSizeBytes()))
                         .toList(),
                 JobShare.fromMessage(proto.getWeight(), proto.getQuota(), proto.getProject()),
-                proto.getKnowsProjects(),
                 Optional.of(proto.getTokenName()).filter(name -> !name.isEmpty()),
                 proto.getOffersFiles());
     }

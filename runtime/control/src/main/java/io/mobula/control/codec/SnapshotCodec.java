@@ -7,7 +7,6 @@ import io.mobula.core.control.ControlState.Member;
 import io.mobula.core.control.ControlState.NodeIdentity;
 import io.mobula.core.control.DeathList;
 import io.mobula.core.control.ExecutorTable;
-import io.mobula.core.control.Following;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobRecords;
 import io.mobula.core.control.Membership;
@@ -96,7 +95,7 @@ public final class SnapshotCodec {
                 membership(view, proto),
                 deaths.settledUpTo(proto.getSettled()),
                 new JobRecords(ExecutorTable.of(view.executors(), proto.getLastExecutor()), directory.view()),
-                Following.NOBODY);
+                PublishedState.NOTHING.following());
         var requests = RecentRequests.NONE;
         for (ControlSnapshotProto.Request request : proto.getRequestsList())
             requests = requests.with(CommonProtos.id(request.getRequest()), CommonProtos.process(request.getAnswer()));

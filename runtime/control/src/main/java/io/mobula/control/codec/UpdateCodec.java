@@ -54,21 +54,15 @@ public final class UpdateCodec {
         if (!selection.covered().isEmpty()) proto.setCovered(processes(selection.covered()));
         if (!selection.followed().isEmpty()) proto.setFollowed(processes(selection.followed()));
         selection.late().forEach(died -> proto.addLate(RecordCodec.death(died)));
-        selection
-                .backlog()
-                .ifPresent(backlog -> proto.setBacklog(encode(
-                        new StateUpdate(backlog.earlier(), backlog.deaths(), 0, 0, Optional.empty(), List.of()))));
         return proto.build();
     }
 
     private static DeathSelection decode(StateUpdateProto.Selection proto) {
-        Optional<StateUpdate> backlog = proto.hasBacklog() ? Optional.of(decode(proto.getBacklog())) : Optional.empty();
         return new DeathSelection(
                 proto.hasAfter() ? OptionalLong.of(proto.getAfter()) : OptionalLong.empty(),
                 processes(proto.getCovered()),
                 processes(proto.getFollowed()),
-                proto.getLateList().stream().map(RecordCodec::death).toList(),
-                backlog.map(part -> new DeathSelection.Backlog(part.earlier(), part.deaths())));
+                proto.getLateList().stream().map(RecordCodec::death).toList());
     }
 
     /** The drivers come first. */

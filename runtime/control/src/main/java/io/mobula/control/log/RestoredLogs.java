@@ -43,6 +43,7 @@ public final class RestoredLogs {
     /** @param folder of {@link StorageFolder#create} */
     public static void write(Path folder, ControlState state, JournalReplica journal) throws IOException {
         try (StorageFolder storage = StorageFolder.open(folder)) {
+            ProtocolMark.write(folder);
             Path group =
                     folder.resolve("raft").resolve(storage.identity().cluster().toString());
             Path snapshot = format(group)

@@ -98,7 +98,7 @@ class ControlCodecTest {
     @Test
     void releasesAndTheProtocolVersionKeepTheirBytesAndSurviveASnapshot() throws Exception {
         var node = new NodeDescription("a", "h", "h:1", "", Demand.NONE, 9);
-        var joined = new ControlEntry.NodeJoined(ID, node, NodeRole.WORKER, "m", new Release("0.2", 2, 3));
+        var joined = new ControlEntry.NodeJoined(ID, node, NodeRole.WORKER, "m", new Release("0.2", 3));
         var raised = new ControlEntry.ProtocolRaised(3);
         assertEquals(
                 joined,

@@ -19,7 +19,6 @@ import java.util.function.Predicate;
  */
 public final class AttachedUpdates {
     private final UpdateLimit limit;
-    private final boolean needsAllDeaths;
 
     /** Those that the process followed through its last home. It hears nothing until this node follows them too. */
     private final Set<ProcessId> inherited = new LinkedHashSet<>();
@@ -29,35 +28,22 @@ public final class AttachedUpdates {
 
     private Progress told;
 
-    private AttachedUpdates(Progress known, UpdateLimit limit, boolean needsAllDeaths) {
+    private AttachedUpdates(Progress known, UpdateLimit limit) {
         this.told = known;
         this.limit = limit;
-        this.needsAllDeaths = needsAllDeaths;
     }
 
     /** @param followed see {@link PublishedState#allFollowed}; empty for a new process */
     public static AttachedUpdates of(Progress known, Collection<ProcessId> followed, UpdateLimit limit) {
-        var updates = new AttachedUpdates(known, limit, false);
+        var updates = new AttachedUpdates(known, limit);
         updates.inherited.addAll(followed);
         return updates;
     }
 
-    /** For a program of a release before {@link DeathSelection#SINCE_PROTOCOL}, which needs every death and knows no answers. Its node must {@linkplain FollowedJobs#needAllDeaths need all deaths}. */
-    public static AttachedUpdates withAllDeaths(Progress known, UpdateLimit limit) {
-        return new AttachedUpdates(known, limit, true);
-    }
-
     /** Notes that the process wants to follow this one. */
     public void ask(ProcessId process) {
-        if (needsAllDeaths) return;
         asked.add(process);
         if (asked.size() > FollowedJobs.MOST_WANTED) asked.removeFirst();
-    }
-
-    /** Whether the process needs all deaths, and lacks some that are forgotten. Then it has been dead for long. */
-    public boolean isLost(PublishedState node) {
-        return needsAllDeaths
-                && node.withAllDeaths().filter(all -> all.isTooFarAheadOf(told)).isPresent();
     }
 
     /**
@@ -66,12 +52,7 @@ public final class AttachedUpdates {
      * @param follow makes the node follow a process, and says whether it does so by now
      */
     public StateUpdate next(PublishedState node, Predicate<ProcessId> follow) {
-        StateUpdate update = needsAllDeaths
-                ? node.withAllDeaths()
-                        .filter(all -> !all.isTooFarAheadOf(told))
-                        .map(all -> all.since(told, limit))
-                        .orElse(StateUpdate.NOTHING)
-                : withAnswers(node, follow);
+        StateUpdate update = withAnswers(node, follow);
         told = told.after(update);
         return update;
     }

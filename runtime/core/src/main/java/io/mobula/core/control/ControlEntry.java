@@ -28,11 +28,11 @@ public sealed interface ControlEntry {
             implements ControlEntry {
 
         public NodeJoined(UUID request, NodeDescription node, NodeRole role, String member) {
-            this(request, node, role, member, Release.EARLIEST);
+            this(request, node, role, member, Release.UNKNOWN);
         }
     }
 
-    /** Raises the cluster's protocol version. Has no effect if a living node does not speak it. */
+    /** Occurs only in stored logs. Nodes with a lower version cannot join after it. Has no effect if such a node lives. */
     record ProtocolRaised(int version) implements ControlEntry {}
 
     record NodeDown(ProcessId node, Cause cause, String detail) implements ControlEntry {}

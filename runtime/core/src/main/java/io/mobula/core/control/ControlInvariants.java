@@ -33,7 +33,7 @@ final class ControlInvariants {
             NodeIdentity last = new NodeIdentity(process.number(), process.incarnation());
             require(last.equals(state.identities().get(member.node().name())), "CTL-2", member);
             require(!dead.contains(process), "CTL-3", member);
-            require(member.release().newestProtocol() >= state.protocol(), "CTL-21", member);
+            require(member.release().protocol() >= state.protocol(), "CTL-21", member);
         }
         for (ProcessId driver : state.jobs().keySet()) require(!dead.contains(driver), "CTL-3", driver);
         for (ClusterView.Executor one : state.executors()) {

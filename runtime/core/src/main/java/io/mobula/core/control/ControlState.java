@@ -38,7 +38,7 @@ import org.pcollections.TreePMap;
  * <p>Immutable, so that threads can share it. The entries of nodes copy the maps that they change. Jobs and the directory change far more often, and use persistent maps.
  *
  * @param cluster id of the cluster; empty before the first entry
- * @param protocol the cluster's protocol version. Entries and fields of later versions must not be written yet
+ * @param protocol the version of the last {@link ProtocolRaised} that took effect; only for the replay of stored logs
  * @param identities number and last incarnation of every node name that was ever used
  * @param members the living nodes
  * @param jobs jobs of the living drivers
@@ -60,7 +60,7 @@ public record ControlState(
         Directory directory) {
     public static final ControlState EMPTY = new ControlState(
             Optional.empty(),
-            Release.EARLIEST.newestProtocol(),
+            Release.UNKNOWN.protocol(),
             new TreeMap<>(),
             new TreeMap<>(),
             TreePMap.empty(),
@@ -180,7 +180,11 @@ public record ControlState(
     }
 
     private ControlState raised(int version) {
-        if (version <= protocol || version > ProtocolRules.newestCommon(this)) return this;
+        int common = members.values().stream()
+                .mapToInt(member -> member.release().protocol())
+                .min()
+                .orElse(0);
+        if (version <= protocol || version > common) return this;
         return with(cluster, version, published);
     }
 
@@ -188,7 +192,7 @@ public record ControlState(
         Optional<ProcessId> earlier = requests.answer(entry.request());
         if (earlier.isPresent()) return new Applied(this, EntryAnswer.of(earlier.get()));
 
-        if (entry.release().newestProtocol() < protocol) return unanswered(this); // raised since it was admitted
+        if (entry.release().protocol() < protocol) return unanswered(this);
         NodeDescription node = entry.node();
         NodeIdentity former = identities.getOrDefault(node.name(), new NodeIdentity(identities.size() + 1, 0));
         NodeIdentity identity = new NodeIdentity(former.number(), former.incarnation() + 1);

@@ -1,10 +1,8 @@
 package io.mobula.core.control;
 
 import io.mobula.core.control.ControlEvent.Died;
-import io.mobula.core.control.ControlEvent.EarlierDeaths;
 import io.mobula.core.id.ProcessId;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -14,30 +12,10 @@ import java.util.OptionalLong;
  * @param covered empty for a driver or an executor: its node covers all that it follows
  * @param followed processes whose deaths the receiver hears from now on
  * @param late the deaths of those that are dead already
- * @param backlog for a node that has left deaths out, and needs them all
  */
-public record DeathSelection(
-        OptionalLong after,
-        List<ProcessId> covered,
-        List<ProcessId> followed,
-        List<Died> late,
-        Optional<Backlog> backlog) {
-    /** The first protocol version in which updates leave deaths out. */
-    public static final int SINCE_PROTOCOL = 4;
+public record DeathSelection(OptionalLong after, List<ProcessId> covered, List<ProcessId> followed, List<Died> late) {
 
-    public static final DeathSelection NONE =
-            new DeathSelection(OptionalLong.empty(), List.of(), List.of(), List.of(), Optional.empty());
-
-    /**
-     * Consecutive deaths of all jobs.
-     *
-     * @param earlier all deaths before these, if the receiver lacks some
-     */
-    public record Backlog(Optional<EarlierDeaths> earlier, List<Died> deaths) {
-        public Backlog {
-            deaths = List.copyOf(deaths);
-        }
-    }
+    public static final DeathSelection NONE = new DeathSelection(OptionalLong.empty(), List.of(), List.of(), List.of());
 
     public DeathSelection {
         covered = List.copyOf(covered);
@@ -46,18 +24,14 @@ public record DeathSelection(
     }
 
     static DeathSelection after(long known, List<ProcessId> covered) {
-        return new DeathSelection(OptionalLong.of(known), covered, List.of(), List.of(), Optional.empty());
-    }
-
-    static DeathSelection of(Backlog backlog) {
-        return new DeathSelection(OptionalLong.empty(), List.of(), List.of(), List.of(), Optional.of(backlog));
+        return new DeathSelection(OptionalLong.of(known), covered, List.of(), List.of());
     }
 
     DeathSelection withAnswers(List<ProcessId> nowFollowed, List<Died> dead) {
-        return new DeathSelection(after, covered, nowFollowed, dead, backlog);
+        return new DeathSelection(after, covered, nowFollowed, dead);
     }
 
     public boolean isEmpty() {
-        return after.isEmpty() && followed.isEmpty() && late.isEmpty() && backlog.isEmpty();
+        return after.isEmpty() && followed.isEmpty() && late.isEmpty();
     }
 }

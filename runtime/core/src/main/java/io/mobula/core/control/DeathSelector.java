@@ -71,22 +71,6 @@ final class DeathSelector {
         return parts;
     }
 
-    /** The deaths of all jobs after this one, in parts. */
-    List<DeathSelection.Backlog> backlog(long known) {
-        DeathList deaths = deaths();
-        var parts = new ArrayList<DeathSelection.Backlog>();
-        for (long last = known; last < deaths.last(); ) {
-            var earlier = last < deaths.earlier().last()
-                    ? Optional.of(deaths.upTo(deaths.settled()))
-                    : Optional.<ControlEvent.EarlierDeaths>empty();
-            if (earlier.isPresent()) last = deaths.settled();
-            List<Died> next = limit.first(deaths.after(last));
-            parts.add(new DeathSelection.Backlog(earlier, next));
-            last += next.size();
-        }
-        return parts;
-    }
-
     private DeathList deaths() {
         return state.published().deaths();
     }

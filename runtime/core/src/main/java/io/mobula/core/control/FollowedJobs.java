@@ -1,15 +1,11 @@
 package io.mobula.core.control;
 
-import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.id.ProcessId;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -55,17 +51,16 @@ public final class FollowedJobs {
         return known.deaths().hasGaps() || known.progress().isNew() ? known : known.following(process);
     }
 
-    /** Says whether something at this node needs the deaths of all jobs, and returns the node's state. */
-    public PublishedState needAllDeaths(PublishedState known, boolean needed) {
-        unreported |= needed && !needsAllDeaths && known.deaths().hasGaps();
-        needsAllDeaths = needed;
-        return withAllDeaths(known, StateUpdate.NOTHING);
+    /** Makes the leader send this node the deaths of all jobs from now on. */
+    public void needAllDeaths() {
+        needsAllDeaths = true;
+        unreported = true;
     }
 
     /** Applies an update of the leader to the node's state. */
     public PublishedState learn(PublishedState known, StateUpdate update) {
         if (leavesOutFollowed(known, update)) return known;
-        PublishedState now = withAllDeaths(known.learn(update), update);
+        PublishedState now = known.learn(update);
         if (known.progress().isNew()) for (ProcessId process : wanted) now = withoutWaiting(now, process);
         // An older update may lack the death of a process that it lists, and a list with gaps may never get it.
         if (now.deaths().hasGaps() && update.lastDeath() != now.deaths().last()) return now;
@@ -110,28 +105,6 @@ public final class FollowedJobs {
         return changes.isEmpty() ? known : now.with(records);
     }
 
-    /** Keeps a second list of deaths without gaps, while it is needed. */
-    private PublishedState withAllDeaths(PublishedState known, StateUpdate update) {
-        Optional<DeathList> before = known.following().allDeaths();
-        if (!needsAllDeaths || !known.deaths().hasGaps())
-            return before.isEmpty() ? known : known.with(known.following().with(Optional.empty()));
-        DeathList all = before.orElse(DeathList.EMPTY);
-        var deaths = new ArrayList<Died>();
-        if (update.selection().backlog().isPresent()) {
-            DeathSelection.Backlog backlog = update.selection().backlog().get();
-            ControlEvent.EarlierDeaths earlier = backlog.earlier().orElse(ControlEvent.EarlierDeaths.NONE);
-            if (earlier.last() > all.last()) all = DeathList.of(earlier, List.of());
-            deaths.addAll(backlog.deaths());
-        }
-        deaths.addAll(update.deaths());
-        for (Died died : deaths) if (died.index() == all.last() + 1) all = all.with(died);
-        all = all.settledUpTo(Math.min(known.deaths().settled(), all.last()));
-        boolean same = before.isPresent()
-                && before.get().last() == all.last()
-                && before.get().settled() == all.settled();
-        return same ? known : known.with(known.following().with(Optional.of(all)));
-    }
-
     /** Whether a heartbeat should be sent now, because a process waits for something that the leader has not been asked for. */
     public boolean isDue() {
         return unreported;
@@ -142,11 +115,6 @@ public final class FollowedJobs {
         unreported = false;
         var all = new TreeMap<>(followed);
         for (ProcessId process : wanted) all.put(process, JobProgress.NONE);
-        long complete = known.following().allDeaths().orElse(known.deaths()).last();
-        return new FollowReport(
-                all,
-                List.copyOf(wanted),
-                known.deaths().hasGaps(),
-                needsAllDeaths ? OptionalLong.of(complete) : OptionalLong.empty());
+        return new FollowReport(all, List.copyOf(wanted), known.deaths().hasGaps(), needsAllDeaths);
     }
 }

@@ -9,8 +9,7 @@ import java.util.Optional;
  * A job in the control log: a driver and the code that its tasks need.
  *
  * @param home the node that checks whether the driver is alive
- * @param knowsProjects whether the driver can dial executors that lack the cluster's token, unlike those of earlier releases
- * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, and under an earlier protocol
+ * @param tokenName the unique name of the driver's token; empty if a node has lent the credential, or if the log does not name it
  * @param offersFiles whether executors ask the driver for its files
  */
 public record Job(
@@ -18,11 +17,10 @@ public record Job(
         ProcessId home,
         List<CodePart> code,
         JobShare jobShare,
-        boolean knowsProjects,
         Optional<String> tokenName,
         boolean offersFiles) {
     public Job(String name, ProcessId home, List<CodePart> code, JobShare jobShare) {
-        this(name, home, code, jobShare, false, Optional.empty(), false);
+        this(name, home, code, jobShare, Optional.empty(), false);
     }
 
     public Job(String name, ProcessId home, List<CodePart> code) {

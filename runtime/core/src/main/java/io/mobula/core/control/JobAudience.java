@@ -91,16 +91,11 @@ final class JobAudience {
         return state.jobs().size() + state.lingering().size() <= mostCommonJobs;
     }
 
-    /** Whether all nodes are told of the jobs with detached actors. Nodes of the earlier protocol find the durable values to keep there. */
-    private boolean tellsDetachedJobs() {
-        return isEverybody() || state.protocol() < NamedValues.SINCE_PROTOCOL;
-    }
-
     /** The jobs that the node must be told of. */
     Set<ProcessId> jobsOf(ProcessId node) {
         var jobs = new LinkedHashSet<>(involved.getOrDefault(node, Set.of()));
-        if (tellsDetachedJobs()) jobs.addAll(state.directory().detached().keySet());
         if (isEverybody()) {
+            jobs.addAll(state.directory().detached().keySet());
             jobs.addAll(state.jobs().keySet());
             jobs.addAll(state.published().jobs().executors().byJob().keySet());
         }
@@ -109,9 +104,7 @@ final class JobAudience {
 
     /** Whether {@link #jobsOf} the node has this job, or had it before its end. */
     boolean isFor(ProcessId node, ProcessId job) {
-        return isEverybody()
-                || involved.getOrDefault(node, Set.of()).contains(job)
-                || (tellsDetachedJobs() && state.directory().detached().containsKey(job));
+        return isEverybody() || involved.getOrDefault(node, Set.of()).contains(job);
     }
 
     /** Whether nothing of the job lives, so that it will never change again. */

@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  * <p>Cost: a new value costs a pass over the nodes, a change of the nodes a pass over the values, and a large snapshot a pass over the actors that have one. A question costs as much as its answer.
  */
 public final class NamedValues {
-    /** From this protocol version on, nodes ask the leader for named values. Before, they follow all jobs with detached actors and find the values there. */
-    public static final int SINCE_PROTOCOL = 3;
 
     /** Its nodes are those that are not told to leave. */
     private final KeeperTable table = new KeeperTable();

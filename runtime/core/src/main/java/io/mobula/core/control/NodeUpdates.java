@@ -78,7 +78,7 @@ public final class NodeUpdates {
             this.progress = progress;
             covered.addAll(report.jobs().keySet());
             wanted.addAll(report.wanted());
-            needsAllDeaths = keepsLog || report.allDeaths().isPresent();
+            needsAllDeaths = keepsLog || report.needsAllDeaths();
             hasGaps = report.hasGaps();
         }
     }
@@ -131,7 +131,7 @@ public final class NodeUpdates {
             ProcessId node, Progress progress, FollowReport report, Collection<ProcessId> reported) {
         for (ProcessId process : reported) audience.reported(node, process);
         Told has = toldAccordingTo(node, progress, report);
-        List<StateUpdate> updates = sent(node, answers(node, has, report)); // refuses an impossible progress
+        List<StateUpdate> updates = sent(node, answers(node, has)); // refuses an impossible progress
         told.put(node, has);
         if (updates.isEmpty()) return List.of(new Delivery(node, StateUpdate.NOTHING, false));
         return updates.stream().map(update -> new Delivery(node, update, false)).toList();
@@ -149,7 +149,7 @@ public final class NodeUpdates {
 
     /** Whether a node that reports this would be sent nothing. */
     public boolean isUpToDate(ProcessId node, Progress progress, FollowReport report) {
-        return answers(node, toldAccordingTo(node, progress, report), report).isEmpty();
+        return answers(node, toldAccordingTo(node, progress, report)).isEmpty();
     }
 
     private Told toldAccordingTo(ProcessId node, Progress progress, FollowReport report) {
@@ -162,16 +162,10 @@ public final class NodeUpdates {
         return has;
     }
 
-    private List<StateUpdate> answers(ProcessId node, Told has, FollowReport report) {
-        var updates = new ArrayList<StateUpdate>();
-        long complete = report.allDeaths().orElse(Long.MAX_VALUE);
-        if (complete < has.progress.deaths())
-            for (DeathSelection.Backlog part : selector.backlog(complete))
-                updates.add(StateUpdate.NOTHING.with(DeathSelection.of(part)));
+    private List<StateUpdate> answers(ProcessId node, Told has) {
         Set<ProcessId> jobs = audience.jobsOf(node);
         jobs.addAll(has.jobs.keySet());
-        updates.addAll(updates(has, jobs));
-        return updates;
+        return updates(has, jobs);
     }
 
     /** Forgets the jobs whose ends these updates tell the node. */
@@ -184,7 +178,7 @@ public final class NodeUpdates {
 
     /** Whether the node is sent only the deaths of nodes and of its jobs. */
     private boolean getsSelection(Told has) {
-        return !has.needsAllDeaths && !audience.isEverybody() && state.protocol() >= DeathSelection.SINCE_PROTOCOL;
+        return !has.needsAllDeaths && !audience.isEverybody();
     }
 
     /** All that the node lacks of nodes, of deaths and of these jobs. Notes that it is sent. */

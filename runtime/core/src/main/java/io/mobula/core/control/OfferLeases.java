@@ -32,8 +32,6 @@ public final class OfferLeases {
         List<NodeOffer> offers = List.copyOf(largest.values());
         boolean isLogged =
                 Set.copyOf(offers).equals(Set.copyOf(state.published().view().offers()));
-        return isLogged || state.protocol() < NodeOffer.SINCE_PROTOCOL
-                ? Optional.empty()
-                : Optional.of(new ControlEntry.NodesOffered(offers));
+        return isLogged ? Optional.empty() : Optional.of(new ControlEntry.NodesOffered(offers));
     }
 }

@@ -8,9 +8,8 @@ public sealed interface OperationAnswer {
      * The operation is complete. Contains the state of the control plane afterwards.
      *
      * @param leader name of the leader's node
-     * @param protocol the cluster's protocol version
      */
-    record Reported(String leader, long term, int protocol, List<Keeper> keepers) implements OperationAnswer {
+    record Reported(String leader, long term, List<Keeper> keepers) implements OperationAnswer {
         public Reported {
             keepers = List.copyOf(keepers);
         }

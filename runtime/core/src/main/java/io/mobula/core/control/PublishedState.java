@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.pcollections.TreePSet;
 
 /**
  * The part of the control log's state that processes are told: the nodes, and the deaths, executors, actors and groups of the jobs that they follow (CTL-20, CTL-22).
@@ -27,11 +28,12 @@ import java.util.stream.Stream;
  *
  * @param view the last complete view
  * @param membership ahead of the view while a large change arrives in parts
+ * @param following the living drivers and executors that the process follows, beside the executors in its view (CTL-22)
  */
 public record PublishedState(
-        ClusterView view, Membership membership, DeathList deaths, JobRecords jobs, Following following) {
+        ClusterView view, Membership membership, DeathList deaths, JobRecords jobs, TreePSet<ProcessId> following) {
     public static final PublishedState NOTHING = new PublishedState(
-            ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY, Following.NOBODY);
+            ClusterView.EMPTY, Membership.EMPTY, DeathList.EMPTY, JobRecords.EMPTY, TreePSet.empty());
 
     /**
      * The latest versions and numbers that a process knows.
@@ -95,22 +97,14 @@ public record PublishedState(
 
     /** Whether this process is sure to hear of the death of that one, and has not done so yet. True for every node. */
     public boolean follows(ProcessId process) {
-        return process.isNodeItself()
-                || following.processes().contains(process)
-                || (process.isExecutor() && jobs.knows(process));
+        return process.isNodeItself() || following.contains(process) || (process.isExecutor() && jobs.knows(process));
     }
 
     /** The drivers and executors that this process {@link #follows}. */
     public List<ProcessId> allFollowed() {
-        var all = new TreeSet<>(following.processes());
+        var all = new TreeSet<>(following);
         all.addAll(jobs.executors().versions().keySet());
         return List.copyOf(all);
-    }
-
-    /** This state with the deaths of all jobs; empty while it lacks some. */
-    Optional<PublishedState> withAllDeaths() {
-        if (!deaths.hasGaps()) return Optional.of(this);
-        return following.allDeaths().filter(all -> all.last() == deaths.last()).map(this::with);
     }
 
     /** Whether the causes of deaths that the process lacks are forgotten. Then it is dead or leaving, or its report is outdated: every other process has confirmed them. */
@@ -239,7 +233,9 @@ public record PublishedState(
 
     /** Notes that the death of this process will be heard, unless it is known already. */
     public PublishedState following(ProcessId process) {
-        return follows(process) || deaths.contains(process) ? this : with(following.with(process));
+        return follows(process) || deaths.contains(process)
+                ? this
+                : new PublishedState(view, membership, deaths, jobs, following.plus(process));
     }
 
     /**
@@ -272,7 +268,7 @@ public record PublishedState(
     }
 
     /** The events for a listener that has heard the older state: deaths, their settlement, the view, the directory, and {@link HeardUpTo}. */
-    @SuppressWarnings("ReferenceEquality") // every change makes a new view, or a new Following
+    @SuppressWarnings("ReferenceEquality") // every change makes a new view, or a new set of followed processes
     public List<ControlEvent> eventsAfter(PublishedState older) {
         var events = new ArrayList<>(deaths.eventsAfter(older.deaths));
         boolean anyDied = events.stream().anyMatch(Died.class::isInstance);
@@ -309,10 +305,6 @@ public record PublishedState(
         return new PublishedState(view, membership, newer, jobs, following);
     }
 
-    PublishedState with(Following newer) {
-        return new PublishedState(view, membership, deaths, jobs, newer);
-    }
-
     /** Replaces the records by those that have come from merging changes into them. */
     PublishedState with(JobRecords more) {
         boolean same = more.executors().version() == jobs.executors().version();
@@ -326,7 +318,7 @@ public record PublishedState(
 
     private PublishedState without(ProcessId dead) {
         ClusterView rest = jobs.executors().find(dead).map(view::without).orElseGet(() -> view.withoutNode(dead));
-        return new PublishedState(rest, membership.without(dead), deaths, jobs.without(dead), following.without(dead));
+        return new PublishedState(rest, membership.without(dead), deaths, jobs.without(dead), following.minus(dead));
     }
 
     /** The next view, with one more node. */

@@ -4,23 +4,14 @@ package io.mobula.core.control;
  * The release of Mobula that a node runs.
  *
  * @param name for messages only; empty if it is not known
- * @param oldestProtocol the oldest protocol version that it still speaks
+ * @param protocol must be equal on all nodes of a cluster (CTL-21)
  */
-public record Release(String name, int oldestProtocol, int newestProtocol) {
+public record Release(String name, int protocol) {
+    /** Stands for the release in a record that names none. */
+    public static final Release UNKNOWN = new Release("", 1);
 
-    /** The releases that did not tell the control log about themselves. */
-    public static final Release EARLIEST = new Release("", 1, 1);
-
-    public Release {
-        if (oldestProtocol < 1 || newestProtocol < oldestProtocol)
-            throw new IllegalArgumentException("not a range of versions: " + oldestProtocol + " to " + newestProtocol);
-    }
-
-    /** For example {@code release 0.2.0 (protocol versions 2 to 3)}. */
+    /** For example {@code release 0.6.0 (protocol version 8)}. */
     public String describe() {
-        String versions = oldestProtocol == newestProtocol
-                ? "version " + newestProtocol
-                : "versions " + oldestProtocol + " to " + newestProtocol;
-        return (name.isEmpty() ? "an early release" : "release " + name) + " (protocol " + versions + ")";
+        return (name.isEmpty() ? "an unknown release" : "release " + name) + " (protocol version " + protocol + ")";
     }
 }

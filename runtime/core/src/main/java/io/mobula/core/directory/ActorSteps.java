@@ -123,7 +123,7 @@ final class ActorSteps {
         int bytes = save.state().inlineBytes();
         if (bytes > cluster.maxInlineSnapshotBytes())
             return new Refused("the snapshot takes " + bytes + " bytes, and at most " + cluster.maxInlineSnapshotBytes()
-                    + " are allowed while some nodes run an earlier release; upgrade all nodes");
+                    + " are allowed");
         if (update.living(save.actor(), save.epoch()).isEmpty()) return new Outdated();
         if (save.number() > update.creation(save.actor()).snapshotNumber())
             update.saved(save.actor(), save.number(), save.state());

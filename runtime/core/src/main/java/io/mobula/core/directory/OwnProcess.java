@@ -11,8 +11,6 @@ import java.util.TreeMap;
  * @param detached whether the group is for one detached actor, and outlives its owner once that actor exists
  */
 public record OwnProcess(long heapBytes, SortedMap<String, String> environment, String folder, boolean detached) {
-    /** The first protocol version with {@link #detached} groups. Replicas of earlier releases would remove them with their owners. */
-    public static final int DETACHED_SINCE_PROTOCOL = 3;
 
     public OwnProcess {
         environment = new TreeMap<>(environment);

@@ -15,9 +15,7 @@ public sealed interface SavedSnapshot {
     record Inline(Opaque bytes) implements SavedSnapshot {}
 
     /** The snapshot is a durable value, which the directory names until the next snapshot or the actor's end (SNAP-8). */
-    record InFile(DurableValue file) implements SavedSnapshot {
-        public static final int SINCE_PROTOCOL = 6;
-    }
+    record InFile(DurableValue file) implements SavedSnapshot {}
 
     /** The snapshot of an actor whose saved maps have files, which the directory names in the same way (MAP-2). */
     record WithMaps(SavedSnapshot state, List<DurableValue> mapFiles) implements SavedSnapshot {}

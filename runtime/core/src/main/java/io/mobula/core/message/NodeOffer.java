@@ -5,6 +5,4 @@ package io.mobula.core.message;
  *
  * @param more the number that can still join. It may be 0: the autoscaler then only replaces a node that goes away
  */
-public record NodeOffer(Demand capacity, int more) {
-    public static final int SINCE_PROTOCOL = 6;
-}
+public record NodeOffer(Demand capacity, int more) {}

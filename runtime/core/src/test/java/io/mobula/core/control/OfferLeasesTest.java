@@ -7,27 +7,15 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.NodeOffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class OfferLeasesTest {
     private static final List<NodeOffer> TWO = List.of(new NodeOffer(Demand.NONE, 2));
     private static final List<NodeOffer> ONE = List.of(new NodeOffer(Demand.NONE, 1));
 
-    private ControlState state = cluster(NodeOffer.SINCE_PROTOCOL);
+    private ControlState state = ControlState.EMPTY;
     private OfferLeases leases = new OfferLeases(state, 0);
     private PublishedState heard = PublishedState.NOTHING;
-
-    private static ControlState cluster(int protocol) {
-        var node = new NodeDescription("a", "host", "127.0.0.1:1", "", Demand.NONE, 7);
-        var joined = new ControlEntry.NodeJoined(
-                new UUID(0, 1), node, NodeRole.CONTROL, "a#1", new Release("r", 1, protocol));
-        return ControlState.EMPTY
-                .apply(joined)
-                .state()
-                .apply(new ControlEntry.ProtocolRaised(protocol))
-                .state();
-    }
 
     /** The offers that a program hears of after a tick of the leader. */
     private List<NodeOffer> offersAt(long nowNanos) {
@@ -55,11 +43,5 @@ class OfferLeasesTest {
         leases = new OfferLeases(state, LEASE_NANOS);
         assertEquals(TWO, offersAt(2 * LEASE_NANOS - 1));
         assertEquals(List.of(), offersAt(2 * LEASE_NANOS));
-    }
-
-    @Test
-    void nothingIsLoggedDuringAnUpgrade() {
-        leases.renew(TWO, 0);
-        assertEquals(Optional.empty(), leases.due(cluster(NodeOffer.SINCE_PROTOCOL - 1), 0));
     }
 }

@@ -22,9 +22,6 @@ final class ActorMaps {
 
     ActorMaps(Image saved, MobulaSession session) {
         StateStorage storage = StateStorage.of(session.runtime());
-        if (!storage.hasProtocol(SavedSnapshot.InFile.SINCE_PROTOCOL))
-            throw new IllegalStateException(
-                    "Saved maps cannot be used while some nodes run an earlier release. Upgrade all nodes");
         this.store = new EntryStore(saved, storage.files());
         this.maps = new SavedMaps(store, new byte[0], session);
     }

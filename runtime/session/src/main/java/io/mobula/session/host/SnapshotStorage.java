@@ -20,7 +20,6 @@ import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -68,10 +67,6 @@ final class SnapshotStorage {
     private void saveLarge(
             long number, Opaque snapshot, List<DurableValue> mapFiles, CompletableFuture<DirectoryReply> reply) {
         try {
-            if (!mayUseFiles()) {
-                var _ = log(number, new SavedSnapshot.Inline(snapshot)).thenAccept(reply::complete);
-                return;
-            }
             runtime.runStorage(runtime.project())
                     .checkRoomForActor(List.of(new SavedValue.File("", snapshot.bytes().length)));
             DurableValue file =
@@ -82,20 +77,6 @@ final class SnapshotStorage {
             });
         } catch (InterruptedException | RuntimeException failure) {
             reply.complete(new DirectoryReply.Refused(String.valueOf(failure.getMessage())));
-        }
-    }
-
-    /** Waits for the leader of the control log, as the save itself does. */
-    private boolean mayUseFiles() throws InterruptedException {
-        while (true) {
-            try {
-                return runtime.process()
-                        .directory()
-                        .hasProtocol(SavedSnapshot.InFile.SINCE_PROTOCOL)
-                        .join();
-            } catch (CompletionException noLeader) {
-                Thread.sleep(PAUSE);
-            }
         }
     }
 

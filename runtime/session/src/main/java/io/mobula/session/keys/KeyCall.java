@@ -53,7 +53,6 @@ record KeyCall<R extends @Nullable Object>(
 
     /** This send of a program or a task, in the form that its receiver can keep after a failure, if it has such a form. */
     KeyCall<R> asStoredSend() {
-        if (!StateStorage.of(from.runtime()).hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return this;
         OutboxCallProto.Builder fields = describe();
         if (!fields.hasRequest()) refuseRefs();
         if (!fields.hasRequest() || fields.getRequest().size() > maxSavedBytes()) return this;

@@ -44,8 +44,6 @@ final class KeyDefiner {
     /** A call is given up after it has lost this many lives of its shard, because it may be the cause. */
     private static final int MAX_RETRIES = 20;
 
-    private static final int SINCE_PROTOCOL = 6;
-
     private final MobulaSession session;
     private final GroupName group;
     private final RunStorage storage;
@@ -63,9 +61,6 @@ final class KeyDefiner {
         if (!type.isAssignableFrom(made) && !made.isInterface() && !made.isAssignableFrom(type))
             throw new IllegalArgumentException("The factory of the %s makes a %s, which is not a %s"
                     .formatted(group, made.getName(), type.getName()));
-        if (!storage.hasProtocol(SINCE_PROTOCOL))
-            throw new IllegalStateException(
-                    "Actors by key cannot be defined while some nodes run an earlier release. Upgrade all nodes");
         Object code = options.migration().isPresent()
                 ? new KeyHandles.Migrating(factory, options.migration().get())
                 : factory;
@@ -78,12 +73,6 @@ final class KeyDefiner {
                 .addAllSelectors(options.selectors());
         options.callTimeout().ifPresent(limit -> wanted.setCallTimeoutNanos(TimeUnit.NANOSECONDS.convert(limit)));
         if (options.maxAttempts() != KeyOptions.DEFAULT.maxAttempts()) wanted.setMaxAttempts(options.maxAttempts());
-        if ((wanted.hasCallTimeoutNanos()
-                        || wanted.hasMaxAttempts()
-                        || options.migration().isPresent())
-                && !storage.hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL))
-            throw new IllegalStateException(
-                    "Some nodes run an earlier release, whose keys have no timeout, limit of attempts or migration. Upgrade all nodes");
         for (SavedValue.File file : saved.files())
             wanted.addFactoryFilesBuilder().setSha256(file.sha256()).setSizeBytes(file.sizeBytes());
         while (true) {

@@ -39,8 +39,6 @@ import org.slf4j.Logger;
  * <p>Thread safety: any thread.
  */
 final class KeyShard implements ShardRequest.Shard, CallScheduler {
-    /** The protocol version from which all shards know the options and the requests about faults of the user's code. */
-    static final int FAULTS_SINCE_PROTOCOL = 7;
 
     private static final Logger LOG = LazyLogger.of(KeyShard.class);
     private static final Duration OPEN_PAUSE = Duration.ofSeconds(1);

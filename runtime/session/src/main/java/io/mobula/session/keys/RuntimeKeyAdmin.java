@@ -126,22 +126,21 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
     }
 
     @Override
-    public Optional<Activity> activity(Name name, Optional<String> key) {
+    public Activity activity(Name name, Optional<String> key) {
         Definition definition = definition(name);
-        if (!storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return Optional.empty();
-        return Optional.of(Activities.sum(survey(
+        return Activities.sum(survey(
                 definition,
                 key,
                 new ShardRequest.Report(key),
                 store -> new Failures(store).report(key),
-                () -> Activities.OF_SILENT_SHARD)));
+                () -> Activities.OF_SILENT_SHARD));
     }
 
     @Override
     public Map<String, SavedValue> sampleStates(Name name) {
         var states = new TreeMap<String, SavedValue>();
         Optional<Definition> definition = Definition.find(storage().journal(), group(name));
-        if (definition.isEmpty() || !storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return states;
+        if (definition.isEmpty()) return states;
         var isComplete = new AtomicBoolean(true);
         for (Map<String, byte[]> ofShard : survey(
                 definition.get(), Optional.empty(), new ShardRequest.SampleStates(), StoredStates::sample, () -> {
@@ -226,12 +225,11 @@ record RuntimeKeyAdmin(MobulaSession session) implements KeyAdmin {
         return count;
     }
 
-    /** The definition, if this process may use the requests of {@link KeyShard#FAULTS_SINCE_PROTOCOL} on it. */
+    /** The definition, if no other program uses it. */
     private Definition changeable(Name name) {
         Definition definition = definition(name);
         new KeyDefiner(session, definition.group()).checkNotInUse(definition);
-        if (storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return definition;
-        throw new IllegalStateException("Some nodes run an earlier release, which cannot do this. Upgrade all nodes");
+        return definition;
     }
 
     @Override

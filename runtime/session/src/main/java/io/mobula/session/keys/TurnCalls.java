@@ -171,7 +171,6 @@ final class TurnCalls {
 
     /** @param runsAgain whether the receipt goes even if the call has effects */
     private boolean forget(OutboxCall call, boolean runsAgain) {
-        if (!shard.storage().hasProtocol(KeyShard.FAULTS_SINCE_PROTOCOL)) return false;
         ActorRoute route =
                 KeyClient.of(shard.session(), call.group()).route(call.fields().getKey());
         String id = call.fields().getId();

@@ -10,7 +10,6 @@ import io.mobula.call.Dialer;
 import io.mobula.call.Identity;
 import io.mobula.call.SessionLimits;
 import io.mobula.call.Token;
-import io.mobula.call.VersionRange;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.host.CapacityMode;
@@ -80,7 +79,7 @@ class ManyStartsTest {
                 Identity.Host.here("test"));
         var links = new SessionLinks(
                 SELF,
-                new Dialer(VersionRange.CURRENT, identity),
+                new Dialer(identity),
                 new Reachability(SELF, new ViewAddresses("test", _ -> {})),
                 SessionLimits.DEFAULT);
         var driver = new DriverSession(

@@ -29,7 +29,6 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.object.References;
-import io.mobula.sim.SimRelease;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -107,9 +106,8 @@ final class LargeCluster {
     }
 
     ProcessId join(NodeDescription description, NodeRole role) {
-        var entry = new ControlEntry.NodeJoined(request(), description, role, description.name(), SimRelease.OF_NODES);
+        var entry = new ControlEntry.NodeJoined(request(), description, role, description.name());
         ProcessId id = log(entry).process().orElseThrow();
-        if (nodes.isEmpty()) log(SimRelease.RISE);
         meter.withLeader(id, 2, sizes.entry(entry));
         var node = new LargeNode(id);
         nodes.put(id, node);

@@ -3,33 +3,17 @@ package io.mobula.attach.client;
 import static io.mobula.attach.client.AttachNodes.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
-import io.mobula.attach.message.AttachTiming;
-import io.mobula.attach.message.ToNode;
-import io.mobula.call.ClusterGate;
-import io.mobula.call.Dialer;
-import io.mobula.call.Identity;
-import io.mobula.call.VersionRange;
 import io.mobula.cluster.ManyJobsCluster;
-import io.mobula.code.ClassVersion;
-import io.mobula.code.Manifest;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Died;
-import io.mobula.core.control.DeathSelection;
-import io.mobula.core.control.PublishedState;
-import io.mobula.core.control.StateUpdate;
 import io.mobula.core.id.ProcessId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -105,38 +89,5 @@ class ManyJobsDeathsIT {
             until("both deaths are settled", () -> settled.get() == 2);
             assertEquals(Set.of(home, followed.driver()), Set.copyOf(dead()));
         }
-    }
-
-    @Test
-    void aProgramOfAnEarlierReleaseGetsAllDeathsFromAHomeThatHadLeftSomeOut() {
-        var known = new AtomicReference<>(PublishedState.NOTHING);
-        try (Attachment _ = listener(3)) {
-            ProcessId before = comeAndGo(2);
-            until("the first death is settled", () -> settled.get() == 1);
-
-            try (Link old = oldLink(3, update -> {
-                assertEquals(DeathSelection.NONE, update.selection());
-                known.updateAndGet(state -> state.learn(update));
-            })) {
-                old.ask(new ToNode.StartJob("old", new Manifest(List.of()), ClassVersion.NONE), LIMIT);
-                until("it has the view", () -> !known.get().progress().isNew());
-                ProcessId after = comeAndGo(2);
-
-                until("it has both deaths", () -> known.get().deaths().last() == 2);
-                assertTrue(known.get().deaths().contains(before));
-                assertTrue(known.get().deaths().contains(after));
-            }
-        }
-    }
-
-    private Link oldLink(int node, Consumer<StateUpdate> updates) {
-        var identity = new Identity(
-                ClusterGate.ANY,
-                cluster.access.token(),
-                Optional.empty(),
-                ByteString.EMPTY,
-                Identity.Host.here("test"));
-        var versions = new VersionRange(2, DeathSelection.SINCE_PROTOCOL - 1);
-        return Link.open(new Dialer(versions, identity), cluster.address(node), LIMIT, AttachTiming.DEFAULT, updates);
     }
 }

@@ -142,7 +142,6 @@ class JournalGroupIT {
         var node = new Node(0);
         assertEquals(List.of(), journal.list("", ""));
         KeptFiles kept = journal.keptFiles(Duration.ofSeconds(60));
-        assertEquals(Optional.of(Set.of()), kept.all());
         assertEquals(Optional.of(Set.of()), kept.concerning("node-0", Set.of("a copy")));
         controlLeader()
                 .submit(new ControlEntry.ClusterCreated(cluster))

@@ -1,7 +1,6 @@
 package io.mobula.core.control;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.mobula.core.control.ControlEvent.Cause;
@@ -12,7 +11,6 @@ import io.mobula.core.control.PublishedState.UpdateLimit;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
-import io.mobula.sim.SimRelease;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +46,7 @@ final class DeathsWorld {
         final NodeConfirmations confirmations = new NodeConfirmations();
 
         Node(ProcessId self) {
-            process = new Follower(self, false);
+            process = new Follower(self);
             confirmations.add(self);
         }
 
@@ -66,8 +64,6 @@ final class DeathsWorld {
         }
 
         void heartbeat() {
-            boolean needed = attached.values().stream().anyMatch(one -> one.home == this && one.process.old);
-            publish(jobs.needAllDeaths(process.known, needed));
             Progress progress = process.known.progress();
             FollowReport report = jobs.report(process.known);
             Map<ProcessId, Long> confirmed = new TreeMap<>(confirmations.report());
@@ -88,8 +84,8 @@ final class DeathsWorld {
         Node home;
         AttachedUpdates pusher;
 
-        Attached(ProcessId self, boolean old, Node home) {
-            process = new Follower(self, old);
+        Attached(ProcessId self, Node home) {
+            process = new Follower(self);
             attach(home, List.of());
             home.publish(home.jobs.expect(home.process.known, self));
         }
@@ -98,9 +94,7 @@ final class DeathsWorld {
             home = node;
             Progress has = process.known.progress();
             var known = new Progress(has.view(), has.deaths(), has.settled());
-            pusher = process.old
-                    ? AttachedUpdates.withAllDeaths(known, limits.size())
-                    : AttachedUpdates.of(known, followed, limits.size());
+            pusher = AttachedUpdates.of(known, followed, limits.size());
             node.confirmations.confirmed(process.self, process.handled);
         }
 
@@ -127,7 +121,6 @@ final class DeathsWorld {
         }
 
         void push() {
-            assertFalse(pusher.isLost(home.process.known), process.self + " lives");
             StateUpdate update = pusher.next(home.process.known, home::follow);
             if (!update.isEmpty()) down.add(update);
         }
@@ -157,21 +150,20 @@ final class DeathsWorld {
         String name = "n" + ++ids;
         var capacity = new Demand(List.of(new Demand.Amount(ExecutorLabels.PER_JOB, Selector.PLENTY)));
         var description = new NodeDescription(name, "host", "host:" + ids, "", capacity, ids);
-        var node = new Node(
-                birth(new ControlEntry.NodeJoined(new UUID(0, ids), description, role, name, SimRelease.OF_NODES)));
+        var node = new Node(birth(new ControlEntry.NodeJoined(new UUID(0, ids), description, role, name)));
         nodes.add(node);
         for (Delivery part : updates.heartbeat(node.process.self, Progress.NONE, FollowReport.NOTHING, List.of()))
             node.publish(node.jobs.learn(node.process.known, part.update()));
         return node;
     }
 
-    Attached startDriver(Node home, boolean old) {
+    Attached startDriver(Node home) {
         var job = new Job("job", home.process.self, List.of());
-        return add(new Attached(birth(new ControlEntry.JobStarted(new UUID(1, ++ids), job)), old, home));
+        return add(new Attached(birth(new ControlEntry.JobStarted(new UUID(1, ++ids), job)), home));
     }
 
     Attached startExecutor(Node node, ProcessId job) {
-        return add(new Attached(birth(ControlStateTest.executor(job, node.process.self, ++ids)), false, node));
+        return add(new Attached(birth(ControlStateTest.executor(job, node.process.self, ++ids)), node));
     }
 
     private Attached add(Attached one) {
@@ -201,7 +193,7 @@ final class DeathsWorld {
     /** Lets a process get a message of another one, which may be dead. */
     void meet(Follower process, ProcessId other, Consumer<ProcessId> follow) {
         if (process.known.progress().isNew() || process.dead.contains(other) || other.equals(process.self)) return;
-        if (process.old || process.known.follows(other)) {
+        if (process.known.follows(other)) {
             process.met.add(other);
         } else {
             process.awaited.add(other);

@@ -8,7 +8,6 @@ import io.mobula.core.control.DeathsWorld.Attached;
 import io.mobula.core.control.DeathsWorld.Node;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;
-import io.mobula.sim.SimRelease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -37,15 +36,13 @@ class FollowedDeathsPropertyTest {
         for (int i = 0; i < 3; i++) used.add(world.join(NodeRole.WORKER));
     }
 
-    /** The cluster rises to the version with gaps, and grows and shrinks past the size at which nodes follow all jobs. */
+    /** The cluster grows and shrinks past the size at which nodes follow all jobs. */
     @ParameterizedTest
     @MethodSource("seeds")
-    void noProcessMissesADeathWhileHomesLeadersAndVersionsChange(long seed) {
+    void noProcessMissesADeathWhileHomesAndLeadersChange(long seed) {
         start(seed, (int) (seed % 4));
-        int rise = random.nextInt(STEPS / 4);
 
         for (int step = 0; step < STEPS; step++) {
-            if (step == rise) world.log(SimRelease.RISE);
             if (random.nextInt(3) == 0) change();
             pass();
             world.checkSettlement();
@@ -69,7 +66,7 @@ class FollowedDeathsPropertyTest {
         List<ProcessId> jobs = List.copyOf(world.state.jobs().keySet());
         List<Attached> attached = List.copyOf(world.attached.values());
         switch (jobs.isEmpty() ? 0 : random.nextInt(16)) {
-            case 0, 1 -> world.startDriver(any(used), random.nextInt(8) == 0);
+            case 0, 1 -> world.startDriver(any(used));
             case 2 -> world.startExecutor(any(used), any(jobs));
             case 3, 4, 5 -> {
                 if (attached.size() > random.nextInt(12)) world.end(any(attached).process.self);
@@ -86,6 +83,7 @@ class FollowedDeathsPropertyTest {
             case 14 -> forget(any(attached), any(used));
             default -> {
                 if (random.nextInt(4) == 0) world.electLeader();
+                if (random.nextInt(16) == 0) any(used).jobs.needAllDeaths();
                 if (random.nextInt(8) == 0) replaceNode();
             }
         }
@@ -123,13 +121,12 @@ class FollowedDeathsPropertyTest {
     @Test
     void aNodeKeepsNothingOfTheDeathsOfOthersAndLittleOfItsOwn() {
         start(1, 0);
-        world.log(SimRelease.RISE);
         Node unused = used.removeLast();
         Node busy = used.removeLast();
-        Attached stays = world.startDriver(busy, false);
+        Attached stays = world.startDriver(busy);
 
         for (int i = 0; i < 6 * DeathList.KEPT; i++) {
-            ProcessId driver = world.startDriver(i % 2 == 0 ? busy : used.getLast(), false).process.self;
+            ProcessId driver = world.startDriver(i % 2 == 0 ? busy : used.getLast()).process.self;
             world.round();
             world.end(driver);
         }
@@ -145,11 +142,8 @@ class FollowedDeathsPropertyTest {
         ProcessId forgotten = ProcessId.driver(2);
         assertFalse(stays.process.dead.contains(forgotten));
         world.meet(stays.process, forgotten, stays::follow);
-        Attached old = world.startDriver(unused, true);
         for (int round = 0; round < 3; round++) world.round();
 
         assertTrue(stays.process.dead.contains(forgotten));
-        assertEquals(world.state.published().deaths().summary().processes(), old.process.dead);
-        assertEquals(ProcessSet.EMPTY, unused.process.dead, "its second list is only for the driver");
     }
 }

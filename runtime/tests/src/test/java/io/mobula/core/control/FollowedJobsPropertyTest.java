@@ -17,7 +17,6 @@ import io.mobula.core.message.ActorEnd;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Selector;
 import io.mobula.core.message.WaitReason;
-import io.mobula.sim.SimRelease;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,10 +77,9 @@ class FollowedJobsPropertyTest {
             var capacity = new ArrayList<>(List.of(new Demand.Amount(ExecutorLabels.PER_JOB, Selector.PLENTY)));
             if (i < 4) capacity.addFirst(new Demand.Amount("cpu", 1_000 * Demand.UNIT));
             var node = new NodeDescription("n" + i, "host", "host:" + i, "", new Demand(capacity), i);
-            log(new ControlEntry.NodeJoined(new UUID(0, i), node, NodeRole.WORKER, "n" + i, SimRelease.OF_NODES));
+            log(new ControlEntry.NodeJoined(new UUID(0, i), node, NodeRole.WORKER, "n" + i));
             nodes.add(new Node(ProcessId.node(i, 1)));
         }
-        log(SimRelease.RISE);
         home = usedNode();
         toDriver = AttachedUpdates.of(Progress.NONE, List.of(), limits.size());
         for (int i = 0; i < STEPS; i++) {

@@ -17,9 +17,6 @@ import java.util.TreeSet;
 final class Follower {
     final ProcessId self;
 
-    /** Whether it is of a release that needs every death. */
-    final boolean old;
-
     final FollowRequests requests = new FollowRequests();
 
     /** The processes whose messages it accepts. */
@@ -32,9 +29,8 @@ final class Follower {
     ProcessSet dead = ProcessSet.EMPTY;
     long handled;
 
-    Follower(ProcessId self, boolean old) {
+    Follower(ProcessId self) {
         this.self = self;
-        this.old = old;
     }
 
     /** Returns the deaths that are new. */
@@ -43,7 +39,6 @@ final class Follower {
         for (ControlEvent event : newer.eventsAfter(known)) {
             switch (event) {
                 case Died died -> {
-                    if (old) assertEquals(handled + 1, died.index(), self + " gets every death");
                     assertFalse(dead.contains(died.process()), self + " hears twice of " + died);
                     handled = Math.max(handled, died.index());
                     dead = dead.with(died.process());

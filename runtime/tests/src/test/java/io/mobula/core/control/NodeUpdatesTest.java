@@ -13,12 +13,10 @@ import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.Sample;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.object.References;
-import io.mobula.sim.SimRelease;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** When the leader sends updates, and when a node confirms early. */
@@ -87,7 +85,7 @@ class NodeUpdatesTest {
     @Test
     void anIdThatTheLogHasNeverGivenGetsNoAnswer() {
         List<ProcessId> ids = List.of(ProcessId.driver(0), ProcessId.driver(99));
-        var report = new FollowReport(Map.of(), ids, true, OptionalLong.empty());
+        var report = new FollowReport(Map.of(), ids, true, false);
 
         for (Delivery one : updates.heartbeat(B, state.published().progress(), report, List.of()))
             assertTrue(Collections.disjoint(ids, one.update().selection().followed()));
@@ -102,14 +100,7 @@ class NodeUpdatesTest {
 
     /** Jobs whose drivers have ended count too, so the cluster is large although only one driver lives. */
     @Test
-    void aNodeIsToldOfTheDetachedActorsOfOthersOnlyUnderTheEarlierProtocol() {
-        for (int i = 1; i <= 3; i++) {
-            var join = ControlStateTest.joining("n" + i, 10 + i);
-            told(
-                    new ControlEntry.NodeJoined(
-                            join.request(), join.node(), join.role(), join.member(), SimRelease.OF_NODES),
-                    0);
-        }
+    void aNodeIsNotToldOfTheDetachedActorsOfOthers() {
         told(ControlStateTest.job(5), 0);
         for (int i = 1; i <= 4; i++) {
             ProcessId job = ProcessId.driver(i);
@@ -123,13 +114,11 @@ class NodeUpdatesTest {
             told(new ControlEntry.Directed(List.of(create)), 0);
             told(end(i), 0);
         }
-        assertEquals(4, jobsForUnusedNode());
-        told(SimRelease.RISE, 0);
         assertEquals(0, jobsForUnusedNode());
     }
 
     private int jobsForUnusedNode() {
-        return updates.heartbeat(ProcessId.node(3, 2), state.published().progress(), FollowReport.NOTHING, List.of())
+        return updates.heartbeat(C, state.published().progress(), FollowReport.NOTHING, List.of())
                 .getFirst()
                 .update()
                 .jobs()

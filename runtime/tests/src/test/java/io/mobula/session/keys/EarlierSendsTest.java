@@ -84,12 +84,8 @@ class EarlierSendsTest {
 
     private static void awaitFailedSends(Mobula mobula, int count) throws InterruptedException {
         var name = new KeyAdmin.Name(SUMS.namespace(), SUMS.name());
-        while (KeyAdmin.of(mobula)
-                        .activity(name, Optional.of("payer"))
-                        .orElseThrow()
-                        .totals()
-                        .failedWork()
-                != count) Thread.sleep(20);
+        while (KeyAdmin.of(mobula).activity(name, Optional.of("payer")).totals().failedWork() != count)
+            Thread.sleep(20);
     }
 
     private static StoredShard shardOfPayer(Mobula mobula) {
