@@ -216,8 +216,8 @@ public enum ErrorCode {
      */
     VALUE_IS_A_STAGE(ValueException.class),
     /**
-     * A {@code Restorable}'s state of more than 1 MiB finds no room on the nodes or in the project's quota, or some
-     * nodes still run an earlier release. The call has run unsaved; this is the cause of its {@code TASK_FAILED}. An
+     * A {@code Restorable}'s state of more than 1 MiB finds no room on the nodes or in the project's quota.
+     * The call has run unsaved; this is the cause of its {@code TASK_FAILED}. An
      * actor by key gets it for changes of any size that find no room, and they are undone. Remedy: Do what the message
      * says, or make the state smaller.
      */

@@ -2,7 +2,6 @@ package io.mobula.api.spi;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the {@link Unlisted} marks of an actor call. */
@@ -27,21 +26,18 @@ public final class CallMarks {
      * Whether the call is unlisted.
      *
      * @param actorClass its binary name
-     * @return empty for a library's class without any mark, which may be that of an earlier release
      */
-    public static Optional<Boolean> isUnlisted(Body call, String actorClass) {
-        if (call.isValue() && call.self() instanceof NamedBody named && named.isUnlisted()) return Optional.of(true);
-        if (!actorClass.startsWith(MOBULA)) return Optional.of(false);
+    public static boolean isUnlisted(Body call, String actorClass) {
+        if (call.isValue() && call.self() instanceof NamedBody named && named.isUnlisted()) return true;
+        if (!actorClass.startsWith(MOBULA)) return false;
         Class<?> owner = call.resolved().owner;
         String name = call.code().name();
         try {
             if (MARKED.get(owner).stream().anyMatch(one -> name.equals(one) || name.startsWith("lambda$" + one + "$")))
-                return Optional.of(true);
-            Class<?> actor = Class.forName(actorClass, false, owner.getClassLoader());
-            if (actor.isAnnotationPresent(Unlisted.class)) return Optional.of(true);
-            return MARKED.get(actor).stream().findAny().map(_ -> false);
+                return true;
+            return Class.forName(actorClass, false, owner.getClassLoader()).isAnnotationPresent(Unlisted.class);
         } catch (ClassNotFoundException | LinkageError notHere) {
-            return Optional.empty();
+            return false;
         }
     }
 }

@@ -5,7 +5,7 @@ package io.mobula.api.spi;
  * actor, it names the class that users see, such as {@code shop.Cart} for a class in Python.
  */
 public interface NamedBody {
-    /** Ends the name of a call that its user has left out of lists. Earlier releases have no other mark (ADR 101). */
+    /** Ends the name of a call that its user has left out of lists, so that a message about the call explains its absence there. */
     String UNLISTED = " (unlisted)";
 
     String taskName();

@@ -45,7 +45,7 @@ public record ProjectName(String text) implements Comparable<ProjectName>, Seria
         return Optional.of(new ProjectName(text));
     }
 
-    /** Reads the field of a message or a file. Earlier releases leave it empty, which means {@link #DEFAULT}. */
+    /** Reads the field of a message or a file. An empty field means {@link #DEFAULT}. */
     public static ProjectName fromField(String field) {
         return field.isEmpty() ? DEFAULT : new ProjectName(field);
     }

@@ -1,9 +1,9 @@
 package io.mobula.api.spi;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorCall;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CallMarksTest {
@@ -34,7 +34,7 @@ class CallMarksTest {
         }
     }
 
-    private static <A> Optional<Boolean> isUnlisted(Class<A> actor, ActorCall<? super A, Integer> call) {
+    private static <A> boolean isUnlisted(Class<A> actor, ActorCall<? super A, Integer> call) {
         return CallMarks.isUnlisted(Body.of(call), actor.getName());
     }
 
@@ -45,16 +45,16 @@ class CallMarksTest {
 
     @Test
     void aClassAMethodOrTheBodyMarksACall() {
-        assertEquals(Optional.of(true), isUnlisted(Inbox.class, _ -> 1));
-        assertEquals(Optional.of(true), isUnlisted(Server.class, Server::load));
-        assertEquals(Optional.of(true), isUnlisted(Server.class, poll()));
-        assertEquals(Optional.of(true), isUnlisted(String.class, new Quiet(true)));
+        assertTrue(isUnlisted(Inbox.class, _ -> 1));
+        assertTrue(isUnlisted(Server.class, Server::load));
+        assertTrue(isUnlisted(Server.class, poll()));
+        assertTrue(isUnlisted(String.class, new Quiet(true)));
     }
 
     @Test
-    void otherCallsAreListedUnlessTheirLibraryHasNoMarks() {
-        assertEquals(Optional.of(false), isUnlisted(Server.class, Server::answer));
-        assertEquals(Optional.of(false), isUnlisted(String.class, new Quiet(false)));
-        assertEquals(Optional.empty(), isUnlisted(Quiet.class, _ -> 1));
+    void otherCallsAreListed() {
+        assertFalse(isUnlisted(Server.class, Server::answer));
+        assertFalse(isUnlisted(String.class, new Quiet(false)));
+        assertFalse(isUnlisted(Quiet.class, _ -> 1));
     }
 }

@@ -22,7 +22,6 @@ import io.mobula.report.TaskCount;
 import io.mobula.report.TaskPosition;
 import io.mobula.report.TaskRow;
 import io.mobula.report.ThreadStack;
-import io.mobula.watch.ProgramTasks;
 import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Duration;
@@ -72,12 +71,6 @@ public final class WatchService implements WatchSource {
     }
 
     private static WatchAnswer.Tasks tasks(Target target, Query query, TaskPosition after, int most) {
-        return query.includesInternal()
-                ? allTasks(target, query, after, most)
-                : ProgramTasks.read((from, count) -> allTasks(target, query, from, count), after, most);
-    }
-
-    private static WatchAnswer.Tasks allTasks(Target target, Query query, TaskPosition after, int most) {
         var ask = new WatchAsk.Tasks(
                 new WatchAsk.Filter(
                         query.job(),

@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
  * milliseconds (8) and a random nonce (12). The encrypted value and its tag follow. The tag also covers the head and the
  * secret's name, so a value cannot be moved to another name.
  *
- * <p>Programs of earlier releases decrypt these bytes themselves, so the form cannot gain a field. A further fact about a
+ * <p>The form is fixed. A further fact about a
  * secret is a record in the secret's stream (ADR 97).
  */
 final class SecretCipher {

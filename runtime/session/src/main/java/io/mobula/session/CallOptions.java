@@ -4,7 +4,6 @@ import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CallMarks;
 import io.mobula.core.directory.ActorSpec;
-import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.core.owner.TaskOptions;
 import io.mobula.process.OutgoingCalls;
 import io.mobula.session.error.ActorNames;
@@ -62,8 +61,7 @@ final class CallOptions {
                 settings.retry(),
                 key.inherited.precedence(),
                 key.inherited.lifetime(),
-                CallMarks.isUnlisted(body, ActorNames.javaClass(spec.type()))
-                        .orElseGet(() -> UnlistedNames.contains(name)));
+                CallMarks.isUnlisted(body, ActorNames.javaClass(spec.type())));
     }
 
     /**

@@ -14,7 +14,6 @@ import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.RetryRule;
-import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.core.owner.Shape.Anywhere;
 import io.mobula.core.owner.TaskOptions;
 import java.time.Duration;
@@ -84,7 +83,7 @@ record TaskSettings(
                 rule(retry),
                 priority.map(inherited::with).orElse(inherited).precedence(),
                 inherited.lifetime(),
-                isUnlisted || UnlistedNames.contains(name));
+                isUnlisted);
     }
 
     static RetryRule rule(Retry retry) {

@@ -133,7 +133,7 @@ public final class ClusterJournal implements Journal, AutoCloseable {
 
     /**
      * The reason, for users, if a project's quota or share has no room for these files. Also empty without a quick answer, because
-     * values must be saved while the journal has no leader, or one of an earlier release.
+     * values must be saved while the journal has no leader.
      *
      * @param isNewWork whether they are for a new actor, which may not use the reserve of started runs
      */

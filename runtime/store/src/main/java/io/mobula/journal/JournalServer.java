@@ -148,7 +148,7 @@ public final class JournalServer implements AutoCloseable {
         };
     }
 
-    /** If a project's limits refuse transactions, the reasons follow the result. Clients of earlier releases ignore them. */
+    /** If a project's limits refuse transactions, the reasons follow the result. */
     private CompletionStage<Ready> write(JournalLog log, JournalReplica leading, byte[] batch) {
         var refusals = new ArrayList<String>();
         return log.append(entry(batch, log, leading.store(), refusals))

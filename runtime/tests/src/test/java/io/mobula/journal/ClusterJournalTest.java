@@ -14,7 +14,6 @@ import io.mobula.api.spi.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Client and server over a log whose leader often fails, before or after it has applied an entry. */
 class ClusterJournalTest extends JournalContract {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final AtomicBoolean nearlyFull = new AtomicBoolean();
     private final AtomicInteger confirmations = new AtomicInteger();

@@ -3,7 +3,6 @@ package io.mobula.wire;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.TraceContext;
-import io.mobula.core.earlier.UnlistedNames;
 import io.mobula.core.id.CopyKey;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;
@@ -272,7 +271,7 @@ public final class FrameReader {
                         batchNanos,
                         push.hasTrace() ? trace(push.getTrace()) : null,
                         push.getFilesVersion(),
-                        push.getUnlisted() || UnlistedNames.contains(name)));
+                        push.getUnlisted()));
     }
 
     private static TaskTrace trace(TraceProto trace) {

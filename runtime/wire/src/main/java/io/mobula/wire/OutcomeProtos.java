@@ -144,7 +144,7 @@ final class OutcomeProtos {
 
     private static Failure infeasible(InfeasibleProto proto) {
         Demand demand = CommonProtos.demand(proto.getDemandList());
-        return proto.getOverQuota() || EarlierReasons.isQuota(proto.getNearest())
+        return proto.getOverQuota()
                 ? new Failure.OverQuota(demand, proto.getNearest())
                 : new Failure.Infeasible(demand, proto.getNearest());
     }
@@ -200,9 +200,7 @@ final class OutcomeProtos {
                 ActorDiedProto died = proto.getActorDied();
                 yield new Failure.ActorDied(
                         CommonProtos.actor(died.getActor()),
-                        died.getOverQuota()
-                                ? ActorEnd.OVER_QUOTA
-                                : EarlierReasons.end(actorEnd(died.getCause()), died.getDetail()),
+                        died.getOverQuota() ? ActorEnd.OVER_QUOTA : actorEnd(died.getCause()),
                         died.getDetail(),
                         new Opaque(died.getFailure().toByteArray()),
                         died.getMayHaveRun());

@@ -124,9 +124,8 @@ class FramesTest {
     }
 
     @Test
-    void anUnlistedCallArrivesAsSuchByItsFieldOrByItsEarlierName() throws UnknownFrame {
+    void anUnlistedCallArrivesAsSuch() throws UnknownFrame {
         assertTrue(arrivesUnlisted("hits.poll", true));
-        assertTrue(arrivesUnlisted("Gate.wait (unlisted)", false));
         assertFalse(arrivesUnlisted("hits.poll", false));
     }
 

@@ -90,7 +90,7 @@ final class RunIndex {
         rows = null;
     }
 
-    /** A deletion has no entry in the feed if the journal was full, or if a program of an earlier release has made it. */
+    /** A deletion has no entry in the feed if the journal was full. */
     private void removeUnreported() {
         var deleted = new HashSet<>(byId.keySet());
         feed.journal().monotonic().forEach(Streams.RUN.of(), stream -> deleted.remove(Streams.lastPart(stream)));

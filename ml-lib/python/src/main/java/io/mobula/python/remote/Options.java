@@ -91,17 +91,9 @@ record Options(
         return flag("retriesExceptions") ? own.withRetry(retry()) : own;
     }
 
-    private static TaskBuilder unlisted(TaskBuilder task) {
-        try {
-            return Providers.get().unlisted(task);
-        } catch (LinkageError nodeOfEarlierRelease) {
-            return task; // it reads the name
-        }
-    }
-
     TaskBuilder task(Mobula session) {
         TaskBuilder task = placed(session.task()).maxRetries(number("retries"));
-        if (flag("isUnlisted")) task = unlisted(task.name(fields.text("name") + NamedBody.UNLISTED));
+        if (flag("isUnlisted")) task = Providers.get().unlisted(task.name(fields.text("name") + NamedBody.UNLISTED));
         if (flag("retriesExceptions")) task = task.retry(retry());
         return flag("spreads") ? task.strategy(Strategy.SPREAD) : task;
     }

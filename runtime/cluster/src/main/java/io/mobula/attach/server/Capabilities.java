@@ -29,7 +29,7 @@ public record Capabilities(UUID cluster, Token token) {
         return of(driver, ProjectName.DEFAULT);
     }
 
-    /** The code, followed by the project of the driver or executor. For the default project these are the bytes of earlier releases. */
+    /** The code, followed by the project of the driver or executor. */
     ByteString of(ProcessId driver, ProjectName project) {
         ByteString suffix = ByteString.copyFromUtf8(project.toField());
         byte[] message = ByteBuffer.allocate(PURPOSE.length + 2 * Long.BYTES + 4 * Integer.BYTES + suffix.size())

@@ -27,7 +27,6 @@ final class ReasonCodec {
                 .build());
     }
 
-    /** A kind of a later release is read as {@link Kind#OTHER}. */
     static WaitReason reason(String text, ReasonProto facts) {
         int kind = facts.getKind();
         if (kind == 0) return EarlierReasons.read(text);

@@ -19,8 +19,8 @@ public enum ActorEnd {
     /** The actor never started, because no node can ever provide its resources. */
     INFEASIBLE(8),
     /**
-     * The actor never started, because it needs more than its project's whole quota. Earlier releases refuse a new code, so
-     * messages have that of {@link #INFEASIBLE}, and a field that tells the two apart.
+     * The actor never started, because it needs more than its project's whole quota. Its code is that of
+     * {@link #INFEASIBLE}, and a field that tells the two apart.
      */
     OVER_QUOTA(8),
     /** It ended so long ago that the directory has forgotten it. */

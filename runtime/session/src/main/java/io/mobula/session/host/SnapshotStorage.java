@@ -75,7 +75,7 @@ final class SnapshotStorage {
                 reply.complete(answer);
                 runtime.process().runner().start(_ -> values().unclaim(file));
             });
-        } catch (InterruptedException | RuntimeException failure) {
+        } catch (RuntimeException failure) {
             reply.complete(new DirectoryReply.Refused(String.valueOf(failure.getMessage())));
         }
     }

@@ -9,7 +9,6 @@ import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.id.ProcessId;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The deaths that drivers hear in a cluster of many jobs, over real Pekko, Ratis and sockets (CTL-22). */
 @Tag("slow")
 class ManyJobsDeathsIT {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @TempDir
     private Path place;
