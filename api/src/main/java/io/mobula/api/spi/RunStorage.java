@@ -52,7 +52,7 @@ public interface RunStorage {
      */
     Mobula viewOf(ProjectName project);
 
-    /** The bytes that a project stores, as its quota counts them. Needs {@link Projects#PROTOCOL}. */
+    /** The bytes that a project stores, as its quota counts them. */
     long storedBytes(ProjectName project);
 
     /**
@@ -175,11 +175,6 @@ public interface RunStorage {
     /** The id of this job's driver, by which the nodes keep the output of its tasks; empty for an embedded program. */
     default Optional<String> job() {
         return Optional.empty();
-    }
-
-    /** Whether all nodes speak this protocol version, and so have the libraries of the release that brought it. */
-    default boolean hasProtocol(int version) {
-        return true;
     }
 
     /** Embedded only: whether the session with this {@link #program} name is still open, in any process. */
