@@ -44,7 +44,6 @@
     <version.errorprone>2.52.0</version.errorprone>
     <version.jackson>3.1.7</version.jackson>
     <version.jacoco>0.8.16</version.jacoco>
-    <version.japicmp>0.26.1</version.japicmp>
     <version.jetty>12.1.16</version.jetty>
     <version.jmh>1.37</version.jmh>
     <version.snakeyaml>3.0.1</version.snakeyaml>
@@ -301,18 +300,6 @@
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
         <version>${version.otlp}</version>
-      </dependency>
-      <dependency>
-        <!-- Compares the public classes with those of an earlier release. -->
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp</artifactId>
-        <version>${version.japicmp}</version>
-        <exclusions>
-          <exclusion>
-            <groupId>org.glassfish.jaxb</groupId>
-            <artifactId>jaxb-runtime</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

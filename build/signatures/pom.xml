@@ -9,7 +9,7 @@
   </parent>
   <artifactId>mobula-signatures</artifactId>
   <name>Mobula signature check</name>
-  <description>Checks that the artifacts that programs use still have the public signatures of earlier releases.</description>
+  <description>Checks that the artifacts that programs use still have the signatures that the manual documents.</description>
 
   <properties>
     <!-- Not installed: nothing depends on it. -->
@@ -53,11 +53,6 @@
     <dependency>
       <groupId>io.mobula</groupId>
       <artifactId>mobula-kryo</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

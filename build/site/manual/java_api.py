@@ -10,7 +10,7 @@ from manual import workflow_keys
 from manual.sources import GeneratedPage
 
 _SIGNATURES = "build/signatures/src/test/api/signatures.txt"
-_TOP_LEVEL_CLASS = re.compile(r"^class \S+ (io/mobula/(?!api/spi/)[\w/]+) ", re.MULTILINE)
+_TOP_LEVEL_CLASS = re.compile(r"^class \S+ (io/mobula/[\w/]+) ", re.MULTILINE)
 
 JAVADOC_PAGE = GeneratedPage(
     "Java API",

@@ -21,12 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The public and protected signatures of compiled classes as text: one line for each class, followed by one for each of its members.
  *
- * <p>A line has a kind, access flags, a name, and the types as a class file spells them. {@link SignatureStubs} turns the lines back into classes.
+ * <p>A line has a kind, access flags, a name, and the types as a class file spells them. Members and interfaces that name an internal class are left out.
  */
 final class SignatureList {
     /** The access flags that affect programs. The others are implementation details. */
@@ -41,14 +42,7 @@ final class SignatureList {
             AccessFlag.ENUM,
             AccessFlag.VARARGS);
 
-    /** Internal classes of public packages, which are public only so that {@code ServiceLoader} can make them. */
-    private static final Set<String> SERVICES = Set.of("io/mobula/s3/S3Storage", "io/mobula/s3/S3Step");
-
-    /** Ends the line of a class that programs cannot extend or implement. */
-    static final String SEALED = " sealed true";
-
-    /** Precedes the components of a record, at the end of its line. A record pattern must name them all. */
-    static final String COMPONENTS = " components ";
+    private static final Pattern MOBULA_CLASS = Pattern.compile("io/mobula/[\\w/$]+");
 
     private SignatureList() {}
 
@@ -57,8 +51,9 @@ final class SignatureList {
      *
      * @param modules folders of classes, or jars
      * @param names the names of packages and of single classes
+     * @param internal the names of classes to leave out
      */
-    static List<String> of(Collection<Path> modules, Set<String> names) throws IOException {
+    static List<String> of(Collection<Path> modules, Set<String> names, Set<String> internal) throws IOException {
         var byName = new TreeMap<String, ClassModel>();
         for (Path module : modules) {
             if (Files.isDirectory(module)) read(module, names, byName);
@@ -67,9 +62,9 @@ final class SignatureList {
                     read(jar.getPath("/"), names, byName);
                 }
         }
-        byName.keySet().removeAll(SERVICES);
+        for (String name : internal) byName.remove(name.replace('.', '/'));
         var lines = new ArrayList<String>();
-        for (ClassModel type : byName.values()) if (isVisible(type, byName)) lines.addAll(of(type));
+        for (ClassModel type : byName.values()) if (isVisible(type, byName)) lines.addAll(of(type, byName));
         return lines;
     }
 
@@ -90,21 +85,22 @@ final class SignatureList {
         }
     }
 
-    private static List<String> of(ClassModel type) {
+    private static List<String> of(ClassModel type, Map<String, ClassModel> all) {
         var lines = new ArrayList<String>();
         lines.add("class " + flags(flagsOf(type)) + " " + type.thisClass().asInternalName()
                 + type.superclass()
                         .map(parent -> " extends " + parent.asInternalName())
                         .orElse("")
-                + names(" implements ", type.interfaces())
-                + signature(type)
+                + names(" implements ", type.interfaces().stream().filter(parent -> isPublic(parent.asInternalName(), all)).toList())
+                + typeParameters(type)
                 + components(type)
-                + (type.findAttribute(Attributes.permittedSubclasses()).isPresent() ? SEALED : ""));
+                + (type.findAttribute(Attributes.permittedSubclasses()).isPresent() ? " sealed true" : ""));
         type.fields().stream()
                 .filter(field -> isVisible(field.flags().flags()))
                 .map(field -> "  field " + flags(field.flags().flags()) + " "
                         + field.fieldName().stringValue() + " "
                         + field.fieldType().stringValue() + signature(field))
+                .filter(line -> isPublic(line, all))
                 .sorted()
                 .forEach(lines::add);
         type.methods().stream()
@@ -116,9 +112,15 @@ final class SignatureList {
                                 .map(thrown -> names(" throws ", thrown.exceptions()))
                                 .orElse("")
                         + signature(method))
+                .filter(line -> isPublic(line, all))
                 .sorted()
                 .forEach(lines::add);
         return lines;
+    }
+
+    /** Whether the text names no internal class. */
+    private static boolean isPublic(String text, Map<String, ClassModel> all) {
+        return MOBULA_CLASS.matcher(text).results().allMatch(name -> all.containsKey(name.group()));
     }
 
     /** A nested class is as visible as the classes around it. */
@@ -167,8 +169,13 @@ final class SignatureList {
         return type.findAttribute(Attributes.record())
                 .map(record -> record.components().stream()
                         .map(component -> component.name().stringValue())
-                        .collect(joining(",", COMPONENTS + "(", ")")))
+                        .collect(joining(",", " components (", ")")))
                 .orElse("");
+    }
+
+    private static String typeParameters(ClassModel type) {
+        String signature = signature(type);
+        return signature.startsWith(" generic <") ? signature.substring(0, signature.indexOf(">L") + 1) : "";
     }
 
     private static String signature(AttributedElement element) {

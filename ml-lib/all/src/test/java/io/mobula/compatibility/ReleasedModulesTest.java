@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A registered workflow keeps its jars of the optional modules, such as {@code mobula-data}, and gets the engine of its
- * nodes (ADR 60). {@code module-links.txt} lists the internal classes and members that the released jars name, in the
- * form of {@code javap -v}.
+ * nodes (ADR 60). {@code module-links.txt} lists the internal classes and members that the jars of the last release name,
+ * in the form of {@code javap -v}.
  */
 class ReleasedModulesTest {
     private static final ClassLoader LOADER = ReleasedModulesTest.class.getClassLoader();
