@@ -154,7 +154,6 @@ class DeliveryIT {
         assertTrue(submitted.stream().anyMatch(line -> line.contains(expected)), submitted::toString);
     }
 
-    /** The first release had other names for its artifacts, and no BOM. */
     @Test
     void checkpointsWorkWithoutTheRuntime() throws IOException {
         write("pom.xml", pom().replace("mobula-runtime", "mobula-api"));

@@ -2,29 +2,34 @@ package io.mobula.data;
 
 import static io.mobula.data.TableException.Code.TABLE_FILE_CHANGED;
 import static io.mobula.data.TableException.Code.TABLE_OUTPUT_EXISTS;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.api.spi.AtomicFile;
+import io.mobula.files.Disk;
+import io.mobula.files.FileEntry;
+import io.mobula.files.FileSystem;
+import io.mobula.files.Location;
 import io.mobula.workflow.ArtifactStore;
-import io.mobula.workflow.spi.RemoteStorage;
+import io.mobula.workflow.spi.StorageModule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 public class RemoteFilesTest extends FormatFixture {
     private static final String START = "folder://";
 
-    /** Serves local files as an object store does, through the interface of the released {@code mobula-s3}. */
-    public record Storage() implements RemoteStorage {
-        private static Path file(String url) {
-            return Path.of(url.substring(START.length()));
+    /** Serves local files under URLs. */
+    public record Storage() implements StorageModule, FileSystem {
+        private static Location local(Location url) {
+            return Location.of(url.toString().substring(START.length()));
+        }
+
+        private static FileEntry at(Location location, FileEntry file) {
+            return new FileEntry(location, file.sizeBytes(), file.written(), file.version());
         }
 
         @Override
@@ -33,47 +38,48 @@ public class RemoteFilesTest extends FormatFixture {
         }
 
         @Override
+        public FileSystem files() {
+            return this;
+        }
+
+        @Override
         public ArtifactStore store(String address) {
-            return ArtifactStore.folder(file(address));
+            return ArtifactStore.folder(local(Location.of(address)).path());
         }
 
         @Override
-        public Map<String, Instant> writeTimes(String prefix) throws IOException {
-            return list(prefix).stream().collect(Collectors.toMap(Entry::url, _ -> Instant.EPOCH));
+        public Optional<FileEntry> find(Location file) throws IOException {
+            return Disk.USUAL.find(local(file)).map(found -> at(file, found));
         }
 
         @Override
-        public List<Entry> list(String prefix) throws IOException {
-            try (var files = Files.walk(file(prefix).resolveSibling(""))) {
-                return files.filter(file -> Files.isRegularFile(file) && (START + file).startsWith(prefix))
-                        .map(file -> new Entry(START + file, file.toFile().length(), "1"))
-                        .toList();
-            }
+        public List<FileEntry> list(Location location, int depth, Predicate<String> paths) throws IOException {
+            return Disk.USUAL.list(local(location), depth, paths).stream()
+                    .map(file -> at(Location.of(START + file.location()), file))
+                    .toList();
         }
 
         @Override
-        public Optional<InputStream> open(Entry entry, long offset) throws IOException {
-            InputStream in = Files.newInputStream(file(entry.url()));
-            in.skipNBytes(offset);
-            return Optional.of(in);
+        public Optional<InputStream> open(Location file) throws IOException {
+            return Disk.USUAL.open(local(file));
         }
 
         @Override
-        public void put(String url, Path contents) throws IOException {
-            Files.createDirectories(file(url).resolveSibling(""));
-            Files.copy(contents, file(url), REPLACE_EXISTING);
+        public Optional<InputStream> open(FileEntry file, long offset) throws IOException {
+            return Disk.USUAL.open(at(local(file.location()), file), offset);
+        }
+
+        @Override
+        public void write(Location file, AtomicFile.Content content) throws IOException {
+            Disk.USUAL.write(local(file), content);
             // Another write to this folder ends while this one copies its parts.
-            if (url.contains("/raced/part-")) Files.deleteIfExists(file(url).resolveSibling("_INCOMPLETE"));
+            if (file.toString().contains("/raced/part-"))
+                Files.deleteIfExists(local(file).path().resolveSibling("_INCOMPLETE"));
         }
 
         @Override
-        public void copy(String url, String targetUrl) throws IOException {
-            put(targetUrl, file(url));
-        }
-
-        @Override
-        public void delete(String url) throws IOException {
-            Files.deleteIfExists(file(url));
+        public void delete(Location file) throws IOException {
+            Disk.USUAL.delete(local(file));
         }
     }
 

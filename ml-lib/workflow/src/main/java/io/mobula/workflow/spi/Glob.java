@@ -12,8 +12,7 @@ import java.util.regex.PatternSyntaxException;
  * <p>A {@linkplain #pattern pattern} also has {@code [0-9]}, {@code {a,b}} and the backslash. A {@linkplain #of path}
  * does not, because those characters occur in the names of real files.
  *
- * <p>It works on texts, because the JDK's matcher cannot see the letters that the process's locale lacks. Released jars
- * of {@code mobula-data} call this class, so its name and its methods for paths must stay (ADR 99).
+ * <p>It works on texts, because the JDK's matcher cannot see the letters that the process's locale lacks.
  */
 public final class Glob {
     private static final String VISIBLE = "(?![._])";

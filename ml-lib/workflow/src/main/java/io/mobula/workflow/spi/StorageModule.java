@@ -39,10 +39,8 @@ public interface StorageModule {
     /** Empty if no module on the class path reads this kind of URL. */
     static Optional<StorageModule> find(Location url) {
         return Stream.of(Thread.currentThread().getContextClassLoader(), StorageModule.class.getClassLoader())
-                .flatMap(loader -> Stream.concat(
-                        ServiceLoader.load(StorageModule.class, loader).stream(),
-                        ServiceLoader.load(RemoteStorage.class, loader).stream()))
-                .<StorageModule>map(ServiceLoader.Provider::get)
+                .flatMap(loader -> ServiceLoader.load(StorageModule.class, loader).stream())
+                .map(ServiceLoader.Provider::get)
                 .filter(module -> module.scheme().equals(url.scheme()))
                 .findFirst();
     }
