@@ -50,10 +50,5 @@
       <artifactId>mobula-data</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>io.mobula</groupId>
-      <artifactId>mobula-kryo</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -109,7 +109,7 @@ class JavaSide:
     def message_of_call(self, target, /, *arguments, form="exact", is_concurrent=False, **keywords):
         self._calls += 1
         numbers, blobs = _value([arguments, keywords])
-        head = [self._calls, 0, 1, 0, 1, is_concurrent, 1, 1]  # no code, a name, no key, a form, one result and value
+        head = [self._calls, 0, 1, 0, 1, is_concurrent, 1, 0, 0, 1]  # only a name, a form, one result and one value
         return _frame("Run", head + numbers, [target.encode(), form.encode(), *blobs])
 
     def read_drops(self):

@@ -20,7 +20,7 @@ LAYERS = [
     {"_libraries"},
     {"_worker"},
     {"__init__"},
-    {"__main__", "_preview", "testing", "util"},
+    {"__main__", "testing", "util"},
     {"experimental", "_submit"},
 ]
 """A part imports only from the lines above its own."""
@@ -59,7 +59,7 @@ def test_both_ends_have_the_same_messages(pytestconfig):
     assert in_java == {kind.__name__: list(kind._fields) for kind in records}
 
 
-def test_pickles_keep_the_names_that_the_last_release_can_load():
+def test_pickles_keep_the_names_that_stored_digests_cover():
     moved = {
         pickles.load_tensor: "mobula._worker.pickles\nload_tensor",
         sharing.load_part: "mobula._worker.sharing\nload_part",

@@ -34,7 +34,8 @@ def test_ctrl_c_ends_only_the_wait_and_a_kill_ends_everything(start, tmp_path):
     until(lambda: all(map(has_ended, [jvm, *noted(tmp_path / "pids")])))
 
 
-def test_a_forked_child_is_refused_and_its_parent_goes_on_also_in_a_preview(start):
+def test_a_forked_child_is_refused_and_its_parent_goes_on_also_in_a_preview(start, monkeypatch):
+    monkeypatch.setenv("MOBULA_PREVIEW", "true")
     text = """
         ref = put(1)
         if os.fork() == 0:
@@ -46,7 +47,7 @@ def test_a_forked_child_is_refused_and_its_parent_goes_on_also_in_a_preview(star
         os.wait()
         get(call.remote(print, "last line", ref))
     """
-    refusal, last = lines(start(text, "-m", "mobula._preview"))
+    refusal, last = lines(start(text))
     assert "forked process" in refusal
     assert last.endswith("last line 1")
 

@@ -58,7 +58,7 @@ def target_of(code: Any) -> str:
 
 
 def released_as(target: str) -> Callable[[F], F]:
-    """Keeps the `module:name` that a moved function has in pickles, so that the last release can load new ones."""
+    """Gives a function the `module:name` that it has in stored pickles. The digests of steps cover those bytes."""
 
     def rename(function: F) -> F:
         function.__module__, function.__qualname__ = target.split(":")

@@ -197,6 +197,8 @@ class Run(NamedTuple):
     form: str | None
     is_concurrent: bool
     results: int
+    group: str | None
+    label: str | None
     values: list[Value]
 
 

@@ -279,11 +279,11 @@ class ActorMethod(Constant):
         return calls.results(made, self._results, made[-1])
 
     def _own_options(self, description: _Description) -> Given:
-        given, method = self._given, self._name
-        if "concurrency_group" in given or "name" in given:
-            method = "\t".join((method, given.get("concurrency_group", ""), given.get("name", method)))
+        given = self._given
         return options.of_call(given, self._results) | {
-            "method": method,
+            "method": self._name,
+            **({"group": given["concurrency_group"]} if "concurrency_group" in given else {}),
+            **({"label": given["name"]} if "name" in given else {}),
             "isJava": description.is_java,
             "isConcurrent": description.is_concurrent,
             "waitsAside": given.get("waits_aside", False) and shares_jvm(),

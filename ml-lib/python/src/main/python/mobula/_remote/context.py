@@ -14,8 +14,8 @@ from mobula._remote.program import current
 
 _IDS = ("job_id", "node_id", "task_id", "actor_id")
 
-running: contextvars.ContextVar[tuple[int, str] | None] = contextvars.ContextVar("running", default=None)
-"""The number of the call that runs here, and the name of its function or method."""
+running: contextvars.ContextVar[tuple[int, str, str | None] | None] = contextvars.ContextVar("running", default=None)
+"""The number of the call that runs here, the name of its function or method, and a method's option `name`."""
 
 
 class ActorExit(BaseException):
@@ -70,8 +70,7 @@ class RuntimeContext:
             return None
         if not actors.own_description:
             return str(options.running.get("name", call[1]))
-        method, *_, name = call[1].split("\t") * 2
-        return f"{actors.own_description[0]}.{method}" if name == method else name
+        return call[2] or f"{actors.own_description[0]}.{call[1]}"
 
     def get_actor_name(self) -> str | None:
         """Empty for an actor without a name."""

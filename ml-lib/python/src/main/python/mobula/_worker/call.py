@@ -22,7 +22,7 @@ class Call:
     def __init__(self, connection: WorkerConnection, run: Run) -> None:
         self.connection = connection
         self.number, self.name, self.key, self.form, self.results = run.call, run.name, run.key, run.form, run.results
-        self.values = run.values
+        self.group, self.label, self.values = run.group, run.label, run.values
         self.is_stopped = False
         self.on_stop: Callable[[], object] | None = None
         self.code: Callable[[], Any] = _no_code

@@ -119,7 +119,7 @@ class ProgramCalls:
             self._groups = {name: self._on_threads(limit) for name, limit in groups.items()}
         self._groups[""] = self._run
         if groups:
-            self._run = lambda call: self._groups.get(_group_of(call), self._groups[""])(call)
+            self._run = lambda call: self._groups.get(call.group or "", self._groups[""])(call)
 
     def _in_loop(self, loop: Any, limit: int) -> _Runner:
         import asyncio
@@ -147,7 +147,7 @@ class ProgramCalls:
             return call.with_java_arguments(function)
         if call.name is None:
             options.enter(given)
-        context.running.set((call.number, call.name or name_of(function)))
+        context.running.set((call.number, call.name or name_of(function), call.label))
         call.values = []
         call.begin_nanos = time.monotonic_ns()
         result = function(*positional, **named)
@@ -159,10 +159,8 @@ class ProgramCalls:
         if call.key and name == "<sleep>":
             return functools.partial(self._keys.sleep, call.key)
         instance = self._keys.objects[call.key] if call.key else self._instance
-        if "\t" in name:
-            name, group, _ = name.split("\t", 2)
-            if group not in self._groups:
-                raise ValueError(f"The option concurrency_groups of {type(instance).__name__} has no group {group!r}")
+        if call.group and call.group not in self._groups:
+            raise ValueError(f"The option concurrency_groups of {type(instance).__name__} has no group {call.group!r}")
         if name in _OWN_METHODS:
             return functools.partial(_OWN_METHODS[name], instance)
         method = (
@@ -239,11 +237,6 @@ class ProgramCalls:
 
 async def _put_each(values: AsyncIterable[Any]) -> list[Any]:
     return [put(value) async for value in values]
-
-
-def _group_of(call: Call) -> str:
-    """See Java's `MethodCall`."""
-    return f"{call.name}\t".split("\t")[1]
 
 
 def _method_of(instance: object, name: str) -> Any:

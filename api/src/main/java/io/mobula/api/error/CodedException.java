@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread safety: immutable, except for the stack trace and suppressed exceptions that every {@code Throwable} has.
  */
 public abstract class CodedException extends RuntimeException {
-    // This class must have no fields. Stored exceptions and the messages of other releases do not contain it.
+    // This class must have no fields. Stored exceptions do not contain it.
     private static final long serialVersionUID = 1L;
 
     /** @param codeName the same text that {@link #codeName} returns */

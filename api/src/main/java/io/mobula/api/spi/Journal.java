@@ -84,7 +84,7 @@ public interface Journal {
 
     /**
      * Completes when a transaction after the given one has changed or deleted a stream in the folder. Like
-     * {@link #changed}, it also completes without a change; at once, if the journal's leader is of an earlier release.
+     * {@link #changed}, it also completes without a change.
      *
      * @param folder the beginning of names, up to and with their first slash
      */

@@ -47,10 +47,8 @@ public interface MobulaProvider {
     ActorContext actorContext();
 
     /** Runs code on this thread of a program as if it were a task: {@link #current} and {@link #context} return these. */
-    default <T extends @Nullable Object> T callAsTask(
-            Mobula session, TaskContext context, ScopedValue.CallableOp<T, Throwable> body) throws Throwable {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    <T extends @Nullable Object> T callAsTask(
+            Mobula session, TaskContext context, ScopedValue.CallableOp<T, Throwable> body) throws Throwable;
 
     /** Implements {@link ObjectRef#flatten}. */
     <T extends @Nullable Object> ObjectRef<T> flatten(ObjectRef<? extends ObjectRef<? extends T>> ref);
@@ -62,13 +60,9 @@ public interface MobulaProvider {
     <T extends @Nullable Object> Outlet<T> outlet(StreamBuffer buffer);
 
     /** Runs a batch in the task of this thread. */
-    default MapBatch.Answer run(MapBatch batch) throws Exception {
-        throw new UnsupportedOperationException(getClass().getName() + " has no parallel map");
-    }
+    MapBatch.Answer run(MapBatch batch) throws Exception;
 
-    default KeyService keys() {
-        throw new UnsupportedOperationException(getClass().getName() + " has no actors by key");
-    }
+    KeyService keys();
 
     /** Implements {@link RunStorage#of}. */
     RunStorage runStorage(Mobula session);
@@ -133,9 +127,7 @@ public interface MobulaProvider {
     }
 
     /** Tells the user of a program that it uses {@link #runningCluster}. */
-    default String describeRunningCluster() {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    String describeRunningCluster();
 
     /**
      * The address at which this process reaches a server of a node. For a cluster on hosts, that may be a new SSH tunnel.
@@ -158,14 +150,10 @@ public interface MobulaProvider {
      * @param capacity replaces the machine's own amounts of these resources. By default, tasks may reserve 70 % of the memory
      * @param storeSize zero for 30 % of the memory. The limit of a control group counts as the memory
      */
-    default Mobula embeddedWithStore(Resources capacity, Bytes storeSize) {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    Mobula embeddedWithStore(Resources capacity, Bytes storeSize);
 
     /** Like {@link #connect}, but the program has a store as in {@link #embeddedWithStore}, of the default size. */
-    default Mobula connectWithStore(ConnectOptions options, FileOffer files) {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    Mobula connectWithStore(ConnectOptions options, FileOffer files);
 
     /** Like {@link #connect}, for a command whose work needs the files of a folder. */
     default Mobula connectWithFolder(ConnectOptions options, Path folder) {
@@ -260,9 +248,7 @@ public interface MobulaProvider {
     }
 
     /** This handle, whose calls have another number of retries than their actor. A copy that travels has the actor's again. */
-    default <A> ActorHandle<A> withMaxRetries(ActorHandle<A> actor, int count) {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    <A> ActorHandle<A> withMaxRetries(ActorHandle<A> actor, int count);
 
     /** This builder, whose tasks are {@link Unlisted}. */
     default TaskBuilder unlisted(TaskBuilder tasks) {
@@ -270,19 +256,13 @@ public interface MobulaProvider {
     }
 
     /** A ref that ends with the task of the stream. */
-    default ObjectRef<?> endOf(ObjectStream<?> stream) {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    ObjectRef<?> endOf(ObjectStream<?> stream);
 
     /** The resources that no actor, placement group or running task holds. It asks each node, so it may block for seconds. */
-    default Resources freeResources(Mobula session) {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    Resources freeResources(Mobula session);
 
     /** The names of the living actors in the session's project, by their namespace. It asks a node. */
-    default Map<String, List<String>> actorNames(Mobula session) {
-        throw new UnsupportedOperationException("This runtime is older than its libraries");
-    }
+    Map<String, List<String>> actorNames(Mobula session);
 
     /** The CPUs that the task or actor on this thread has reserved; 0 if none runs on it. */
     default double reservedCpus() {

@@ -10,7 +10,7 @@ public final class ProcessTrees {
 
     /**
      * For {@code perl -e}: becomes the program in its arguments, as the leader of a new session. macOS has Perl, but no
-     * {@code setsid}. The compiler copies a constant, so the libraries can use it on nodes of an earlier release.
+     * {@code setsid}.
      */
     public static final String PERL_SETSID =
             "use POSIX (); POSIX::setsid(); exec {$ARGV[0]} @ARGV; print STDERR \"$ARGV[0]: $!\\n\"; exit 127";

@@ -144,9 +144,6 @@ public final class StaticState {
         forHeldBodies(body, inner -> refuse(inner, counts));
     }
 
-    /** Does nothing. The library serve of earlier releases calls it on a node. */
-    public static void warnOfSettings(Body body, Consumer<String> warning) {}
-
     private static void forHeldBodies(Body body, Consumer<Body> check) {
         for (Object value : body.held()) {
             if (value instanceof Serializable inner && Body.isBody(inner)) check.accept(Body.of(inner));

@@ -27,7 +27,6 @@ class PublicApiTest {
             "io.mobula.api.util",
             "io.mobula.data",
             "io.mobula.djl",
-            "io.mobula.kryo",
             "io.mobula.notification",
             "io.mobula.python",
             "io.mobula.s3",
@@ -48,7 +47,6 @@ class PublicApiTest {
 
     /** Classes of those packages that are public only for {@code ServiceLoader} or for Mobula's other packages. */
     private static final Set<String> INTERNAL = Set.of(
-            "io.mobula.kryo.KryoFinder",
             "io.mobula.s3.S3Step",
             "io.mobula.s3.S3Storage",
             "io.mobula.serve.ServeCommand",

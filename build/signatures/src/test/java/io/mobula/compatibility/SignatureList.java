@@ -91,7 +91,11 @@ final class SignatureList {
                 + type.superclass()
                         .map(parent -> " extends " + parent.asInternalName())
                         .orElse("")
-                + names(" implements ", type.interfaces().stream().filter(parent -> isPublic(parent.asInternalName(), all)).toList())
+                + names(
+                        " implements ",
+                        type.interfaces().stream()
+                                .filter(parent -> isPublic(parent.asInternalName(), all))
+                                .toList())
                 + typeParameters(type)
                 + components(type)
                 + (type.findAttribute(Attributes.permittedSubclasses()).isPresent() ? " sealed true" : ""));

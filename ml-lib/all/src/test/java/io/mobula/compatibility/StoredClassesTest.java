@@ -15,11 +15,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The nodes' engine reads the values and runs the bodies that earlier releases have stored, or send to a decider or a
- * step host during an upgrade (ADR 60). {@code classes.txt} lists them, without the prefix {@code io.mobula}.
+ * The nodes' engine reads the values and runs the bodies that earlier releases have stored (ADR 60).
+ * {@code classes.txt} lists them, without the prefix {@code io.mobula}.
  *
- * <p>A class may gain fields that are marked as {@link AddedField}. A record gains them at its end, and keeps a constructor
- * for the components of each of its lines, which the nodes of earlier releases call. An enum may gain constants.
+ * <p>A class may gain fields that are marked as {@link AddedField}. A record gains them at its end. If it has gained
+ * other components, it keeps a constructor without them. An enum may gain constants.
  * The compiler derives a lambda's name from the signature of its method and from the variables that it captures.
  */
 class StoredClassesTest {
@@ -75,7 +75,10 @@ class StoredClassesTest {
 
     private static boolean isRecordWith(Class<?> type, List<String> listed) throws NoSuchMethodException {
         List<Field> first = fields(type).limit(listed.size()).toList();
-        var _ = type.getDeclaredConstructor(first.stream().map(Field::getType).toArray(Class<?>[]::new));
+        if (listed.size() < releasedFields(type).size()) {
+            var _ = type.getDeclaredConstructor(
+                    first.stream().map(Field::getType).toArray(Class<?>[]::new));
+        }
         return type.isRecord()
                 && first.stream().map(StoredClassesTest::describe).toList().equals(listed);
     }

@@ -55,7 +55,6 @@ public final class PythonException extends CodedException implements RetryAdvice
     private final String[] pythonTypes;
     private final String summary;
 
-    /** Earlier releases skip an unknown field. For a part of an unknown class they would drop the whole exception. */
     private byte @Nullable [] pickle;
 
     /** For Mobula's own modules. */

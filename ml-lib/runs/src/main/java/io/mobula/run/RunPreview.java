@@ -72,8 +72,8 @@ record RunPreview(
             }
         } catch (CodeException | TaskFailedException failure) {
             throw new IllegalStateException(
-                    "The dry run has failed: %s. If the nodes run an earlier release of Mobula, upgrade them first"
-                            .formatted(failure instanceof TaskFailedException ? failure.getCause() : failure),
+                    "The dry run has failed: "
+                            + (failure instanceof TaskFailedException ? failure.getCause() : failure),
                     failure);
         }
     }

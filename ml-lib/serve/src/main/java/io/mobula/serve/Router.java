@@ -6,9 +6,9 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.Tracer;
 import io.mobula.api.spi.Unlisted;
-import io.mobula.run.reuse.JobEnd;
 import io.mobula.serve.core.Load;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.RouteTable;
@@ -52,8 +52,8 @@ final class Router implements DeploymentClient.Notices {
     private static final ConcurrentHashMap<Key, Integer> USERS = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(SHARED::clear);
-        JobEnd.always(USERS::clear);
+        ThisProgram.resetAtEachEnd(SHARED::clear);
+        ThisProgram.resetAtEachEnd(USERS::clear);
     }
 
     /** Identifies a controller in this process. Its id alone is the same in each embedded session. */

@@ -33,7 +33,6 @@ public final class TriggerException extends CodedException {
     }
 
     private final Code code;
-    /** Earlier releases read this field of a serialized exception. */
     private final String detail;
 
     public TriggerException(Code code, String detail) {

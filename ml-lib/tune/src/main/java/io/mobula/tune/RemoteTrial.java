@@ -373,12 +373,8 @@ final class RemoteTrial<M> implements Trial<M>, KeepsFiles {
 
     /** Sends a report until the sweep's reply comes. Repeating it does no harm. If the metrics or the checkpoint cannot be sent, that exception goes to the user's code unchanged. */
     private Reply ask(TrialMessage.Reported message) {
-        return untilAnswered(() -> {
-            // The name of this variable is a part of the name by which nodes of earlier releases know the lambda.
-            Optional<Reply> reply =
-                    inbox.<Optional<Reply>>callAsync(i -> i.report(message)).get();
-            return reply;
-        });
+        return untilAnswered(
+                () -> inbox.<Optional<Reply>>callAsync(i -> i.report(message)).get());
     }
 
     private Reply untilAnswered(Supplier<Optional<Reply>> call) {

@@ -217,19 +217,4 @@ public interface Scheduler {
     static Scheduler populationBased(int maxIterations, int interval, String... parameters) {
         return new PopulationBased(maxIterations, interval, List.of(parameters));
     }
-
-    /**
-     * Returns the settings of {@link #fifo}, {@link #asha} or {@link #medianStopping}. Other schedulers throw {@code UnsupportedOperationException}.
-     *
-     * @deprecated The result has an internal type, and sweeps do not use it.
-     */
-    @Deprecated
-    default Pruning pruning() {
-        return switch (this) {
-            case Fifo() -> new Pruning.None();
-            case Asha(Pruning.Halving rule) -> rule;
-            case MedianStopping(Pruning.Median rule) -> rule;
-            default -> throw new UnsupportedOperationException(this + " has no settings of this type");
-        };
-    }
 }

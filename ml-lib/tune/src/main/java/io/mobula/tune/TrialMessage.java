@@ -1,7 +1,5 @@
 package io.mobula.tune;
 
-import io.mobula.api.spi.AddedField;
-import io.mobula.tune.earlier.EarlierCalls;
 import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.exec.TrialRunner;
@@ -56,45 +54,15 @@ sealed interface TrialMessage {
             double score,
             Object metrics,
             TrialCheckpoint checkpoint,
-            @AddedField boolean isLast,
-            @AddedField boolean mayMove)
+            boolean isLast,
+            boolean mayMove)
+            implements TrialMessage {}
+
+    /** The trial waits for the answer to a request, which it may send more than once. */
+    record Requested(int trial, int run, String node, TrialCall id, SweepRequest.Action action)
             implements TrialMessage {
-        Reported(
-                int trial,
-                int run,
-                String node,
-                int iteration,
-                double score,
-                Object metrics,
-                TrialCheckpoint checkpoint) {
-            this(trial, run, node, iteration, score, metrics, checkpoint, false, false);
-        }
-    }
-
-    /**
-     * The trial waits for the answer to a request, which it may send more than once.
-     *
-     * @param call only for processes of an earlier release; see {@link EarlierCalls}
-     * @param request the number of the request within its task; 0 from an earlier release
-     */
-    record Requested(
-            int trial,
-            int run,
-            String node,
-            int call,
-            SweepRequest.Action action,
-            @AddedField int request) implements TrialMessage {
-
-        Requested(int trial, int run, String node, int call, SweepRequest.Action action) {
-            this(trial, run, node, call, action, 0);
-        }
-
         Requested(TaskId task, String node, TrialCall id, SweepRequest.Action action) {
-            this(task.trial(), task.run(), node, EarlierCalls.write(id), action, id.number());
-        }
-
-        TrialCall id() {
-            return request > 0 ? TrialCall.request(request) : EarlierCalls.read(call);
+            this(task.trial(), task.run(), node, id, action);
         }
     }
 }

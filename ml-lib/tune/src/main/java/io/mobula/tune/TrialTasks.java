@@ -33,10 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Submits the tasks of a sweep's trials, calls their inbox, and classifies their failures. During an upgrade, a detached
- * sweep sends these lambdas to nodes of another release, so they stay as they are.
- */
+/** Submits the tasks of a sweep's trials, calls their inbox, and classifies their failures. */
 final class TrialTasks<C, M> {
 
     private final ActorHandle<ReportInbox> inbox;

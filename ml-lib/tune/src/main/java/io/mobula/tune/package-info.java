@@ -62,7 +62,7 @@
  * <p>A thread in the user's process runs each sweep: it keeps the state, and {@code tune.core} decides what follows from each event. Trials are tasks on the cluster. They report to that thread through an actor, the {@code ReportInbox},
  * which only passes messages on. If a node is lost, its trials repeat the work since their last checkpoint; the sweep itself loses nothing. A detached sweep has its thread on a node, and a {@code TrialHost} on each node owns the trials there.
  *
- * <p>The package also holds the internal classes that stored runs and calls between releases name, and those that need them. All others are in subpackages.
+ * <p>The package also holds the internal classes that stored runs name, and those that need them. All others are in subpackages.
  *
  * <p>May depend on: the api, the packages below this one; {@code run} and {@code workflow} for saved sweeps; Jackson to write JSON, slf4j to log.
  *

@@ -3,6 +3,7 @@ package io.mobula.tune;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mobula.tune.exec.TaskId;
 import io.mobula.tune.exec.TrialCall;
 import io.mobula.tune.request.SweepRequest;
 import java.time.Duration;
@@ -18,11 +19,12 @@ class ReportInboxTest {
     private static final Duration NEVER = Duration.ofHours(1);
 
     private static TrialMessage.Reported report(int iteration) {
-        return new TrialMessage.Reported(3, 1, "node-1", iteration, 0.5, "metrics", new TrialCheckpoint.None());
+        return new TrialMessage.Reported(
+                3, 1, "node-1", iteration, 0.5, "metrics", new TrialCheckpoint.None(), false, false);
     }
 
     private static Reply goOn(int iteration) {
-        return new Reply(3, 1, iteration, Reply.Verdict.GO_ON, "");
+        return new Reply(new TaskId(3, 1), TrialCall.report(iteration), Optional.empty());
     }
 
     private static <T> T get(CompletionStage<T> stage) throws Exception {
@@ -50,16 +52,14 @@ class ReportInboxTest {
     }
 
     @Test
-    void aRequestKeepsItsReleasedNegativeNumberAndGetsNoReplyOfAReport() throws Exception {
+    void aRequestDoesNotGetTheReplyOfAReportWithItsNumber() throws Exception {
         var inbox = new ReportInbox(NEVER);
-        var request = new TrialMessage.Requested(3, 1, "node-1", -2, new SweepRequest.Prune());
-        assertEquals(TrialCall.request(2), request.id());
+        var request = new TrialMessage.Requested(3, 1, "node-1", TrialCall.request(2), new SweepRequest.Prune());
         CompletableFuture<Optional<Reply>> answer = inbox.request(request).toCompletableFuture();
         inbox.reply(List.of(goOn(2)));
         assertFalse(answer.isDone());
         inbox.reply(List.of(new Reply(request.task(), request.id(), Optional.empty())));
         Reply reply = get(answer).orElseThrow();
-        assertEquals(List.of(-2, 2), List.of(reply.iteration(), reply.request()));
-        assertEquals(goOn(-2).call(), reply.call());
+        assertEquals(TrialCall.request(2), reply.call());
     }
 }

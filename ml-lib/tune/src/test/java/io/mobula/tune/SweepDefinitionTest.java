@@ -1,11 +1,9 @@
 package io.mobula.tune;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.tune.Sweeps.Config;
 import io.mobula.tune.Sweeps.Epoch;
-import io.mobula.tune.core.Pruning;
 import io.mobula.tune.setup.Options;
 import io.mobula.tune.state.SweepDefinition;
 import java.time.Duration;
@@ -49,17 +47,6 @@ class SweepDefinitionTest {
                         Scheduler.hyperBand(27), "hyperBand(27, 1, 3)",
                         Scheduler.populationBased(9, 3, "rate"), "populationBased(9, 3, (rate))")
                 .forEach((scheduler, text) -> assertEquals(text, text(scheduler)));
-    }
-
-    @Test
-    @SuppressWarnings("deprecation") // programs of a release may call it
-    void theFirstSchedulersStillGiveTheirSettings() {
-        assertEquals(new Pruning.None(), Scheduler.fifo().pruning());
-        assertEquals(
-                new Pruning.Halving(27, 2, 3, Pruning.Pace.LOCKSTEP),
-                Scheduler.asha(27, 2, 3).pruning());
-        assertEquals(new Pruning.Median(2, 5), Scheduler.medianStopping(2, 5).pruning());
-        assertThrows(UnsupportedOperationException.class, Scheduler.hyperBand(27)::pruning);
     }
 
     @Test

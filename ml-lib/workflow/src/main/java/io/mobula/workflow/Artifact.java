@@ -2,12 +2,12 @@ package io.mobula.workflow;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Value;
-import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.artifact.ArtifactErrors;
 import io.mobula.workflow.artifact.ArtifactLineage;
 import io.mobula.workflow.artifact.VerifiedInput;
@@ -95,8 +95,8 @@ public final class Artifact<T> {
         static final JsonRules RULES = JsonRules.ofArtifacts();
 
         static {
-            JobEnd.always(RULES.mapper()::clearCaches);
-            JobEnd.always(JsonRules::clearStorageCaches); // it writes the artifacts
+            ThisProgram.resetAtEachEnd(RULES.mapper()::clearCaches);
+            ThisProgram.resetAtEachEnd(JsonRules::clearStorageCaches); // it writes the artifacts
         }
     }
 

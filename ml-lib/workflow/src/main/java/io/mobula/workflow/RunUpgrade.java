@@ -69,10 +69,10 @@ record RunUpgrade(
         } catch (CodeException | TaskFailedException failure) {
             Throwable cause = failure instanceof TaskFailedException ? failure.getCause() : failure;
             String remedy = client.storage().isEmbedded()
-                    ? "Call Workflows.upgrade in the program that has registered it"
-                    : "If the nodes run an earlier release of Mobula, upgrade them first";
+                    ? ". Call Workflows.upgrade in the program that has registered it"
+                    : "";
             throw new IllegalStateException(
-                    "Could not compare run %s with the registered code: %s. %s".formatted(check.id(), cause, remedy),
+                    "Could not compare run %s with the registered code: %s%s".formatted(check.id(), cause, remedy),
                     failure);
         }
     }

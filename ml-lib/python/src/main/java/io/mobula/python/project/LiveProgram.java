@@ -2,9 +2,9 @@ package io.mobula.python.project;
 
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.PythonException;
 import io.mobula.run.log.HashInput;
-import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class LiveProgram {
     private static final Map<String, LiveProgram> BY_ID = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(BY_ID::clear);
+        ThisProgram.resetAtEachEnd(BY_ID::clear);
     }
 
     /** Names the program's package folders, which a worker searches after those that the requirements have given it. */

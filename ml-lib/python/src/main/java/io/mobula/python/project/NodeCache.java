@@ -4,9 +4,9 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.UserCache;
 import io.mobula.run.log.HashInput;
-import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.folder.LocalFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -41,7 +41,7 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
     private static final Map<Path, Thread> IN_USE = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(() -> IN_USE.values().forEach(Thread::interrupt));
+        ThisProgram.resetAtEachEnd(() -> IN_USE.values().forEach(Thread::interrupt));
     }
 
     /** Creates and fills a folder. */

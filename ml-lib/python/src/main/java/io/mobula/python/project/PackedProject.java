@@ -3,12 +3,12 @@ package io.mobula.python.project;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.PythonException;
 import io.mobula.run.cache.CacheIdentity;
 import io.mobula.run.cache.CapturedCode;
 import io.mobula.run.exec.CapturedFiles;
 import io.mobula.run.log.Digests;
-import io.mobula.run.reuse.JobEnd;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +53,7 @@ public record PackedProject(String code, Environment environment, List<String> p
             Collections.synchronizedMap(new WeakHashMap<>());
 
     static {
-        JobEnd.always(PREPARED::clear);
+        ThisProgram.resetAtEachEnd(PREPARED::clear);
     }
 
     public PackedProject {

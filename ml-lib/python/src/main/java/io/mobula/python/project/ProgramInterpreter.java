@@ -3,8 +3,8 @@ package io.mobula.python.project;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ProgramFiles;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.PythonException;
-import io.mobula.run.reuse.JobEnd;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ public record ProgramInterpreter(Path own, String installation) {
     private static final Map<ProgramInterpreter, Optional<Path>> FOUND = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(FOUND::clear);
+        ThisProgram.resetAtEachEnd(FOUND::clear);
     }
 
     private record Output(boolean hasSucceeded, List<String> lines) {}

@@ -2,9 +2,9 @@ package io.mobula.python.project;
 
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.DataItem.Size;
 import io.mobula.python.project.ProjectLayout.DataFile;
-import io.mobula.run.reuse.JobEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public record ProjectData(Optional<Path> source, List<DataFile> files, List<Stri
     private static final Duration RECOUNT = Duration.ofMinutes(1);
 
     static {
-        JobEnd.always(TOO_LARGE_AT_NANOS::clear);
+        ThisProgram.resetAtEachEnd(TOO_LARGE_AT_NANOS::clear);
     }
 
     /** Completes a private copy of the project. */

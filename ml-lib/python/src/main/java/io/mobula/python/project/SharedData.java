@@ -1,9 +1,9 @@
 package io.mobula.python.project;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.DataItem.Size;
 import io.mobula.python.project.DataItem.Stamp;
 import io.mobula.run.host.ProcessGroup;
-import io.mobula.run.reuse.JobEnd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ public final class SharedData {
     private static final Map<Path, List<Set<String>>> WRITTEN = new HashMap<>();
 
     static {
-        JobEnd.always(SharedData::forgetAll);
+        ThisProgram.resetAtEachEnd(SharedData::forgetAll);
     }
 
     private final Path source;

@@ -117,6 +117,8 @@ public sealed interface Message {
      *
      * @param form present if the caller is Java, and its values are data. It tells Python how to send the result
      * @param results the number of values, or -1 for a stream
+     * @param group the concurrency group of an actor's method
+     * @param label the user's name for the call of a method
      */
     record Run(
             long call,
@@ -126,6 +128,8 @@ public sealed interface Message {
             Optional<String> form,
             boolean isConcurrent,
             int results,
+            Optional<String> group,
+            Optional<String> label,
             List<Value> values)
             implements ToPython {}
 

@@ -114,7 +114,10 @@ record MessageCodec(HeldObjects held) {
         if (out.has(run.key()))
             out.add(run.key().orElseThrow().text()).add(run.key().orElseThrow().number());
         if (out.has(run.form())) out.add(run.form().orElseThrow());
-        write(run.values(), out.add(run.isConcurrent()).add(run.results()));
+        if (out.add(run.isConcurrent()).add(run.results()).has(run.group()))
+            out.add(run.group().orElseThrow());
+        if (out.has(run.label())) out.add(run.label().orElseThrow());
+        write(run.values(), out);
     }
 
     private static void write(Message.Refusal refusal, Frame out) {

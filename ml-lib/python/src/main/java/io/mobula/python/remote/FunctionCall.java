@@ -33,7 +33,16 @@ record FunctionCall(Program program, Code code, int results, int maxCalls, Input
             List<Value> values = held.giveAll(arguments);
             OpenCall call = worker.start(
                     number -> new Message.Run(
-                            number, sent, Optional.empty(), Optional.empty(), Optional.empty(), false, results, values),
+                            number,
+                            sent,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            false,
+                            results,
+                            Optional.empty(),
+                            Optional.empty(),
+                            values),
                     new CallAsks(worker.peer(), stream, Optional.empty()));
             Providers.get().afterResult(call::releaseResult);
             try {

@@ -27,34 +27,40 @@ record Instance(PythonWorker worker, Optional<Message.Key> key) implements Actor
     void construct(Code code, List<Pickled> inputs) throws InterruptedException {
         OpenCall call;
         synchronized (worker) { // only the first of several keys brings the code, and none may overtake it
-            call = start(
-                    Optional.of(key.isEmpty() ? code.giveTo(worker) : code.lendTo(worker)),
-                    "<init>",
-                    0,
-                    inputs,
+            Optional<Message.Code> sent = Optional.of(key.isEmpty() ? code.giveTo(worker) : code.lendTo(worker));
+            List<Value> values = values(inputs);
+            Optional<String> none = Optional.empty();
+            call = worker.start(
+                    number -> new Message.Run(
+                            number, sent, Optional.of("<init>"), key, none, false, 0, none, none, values),
                     asks(Optional.empty()));
         }
         var _ = await(call);
     }
 
-    OpenCall start(MethodCall method, Asks asks) {
-        return start(
-                Optional.empty(),
-                method.method(),
-                method.results(),
-                key.isEmpty() ? method.inputs().take() : method.inputs().call(),
+    OpenCall start(MethodCall call, Asks asks) {
+        List<Value> values =
+                values(key.isEmpty() ? call.inputs().take() : call.inputs().call());
+        return worker.start(
+                number -> new Message.Run(
+                        number,
+                        Optional.empty(),
+                        Optional.of(call.method()),
+                        key,
+                        Optional.empty(),
+                        false,
+                        call.results(),
+                        call.group(),
+                        call.label(),
+                        values),
                 asks);
     }
 
     /** The runtime may use the inputs of a key again, so those are only lent. */
-    private OpenCall start(Optional<Message.Code> code, String method, int results, List<Pickled> inputs, Asks asks) {
-        List<Value> values = key.isEmpty()
+    private List<Value> values(List<Pickled> inputs) {
+        return key.isEmpty()
                 ? worker.peer().held.giveAll(inputs)
                 : inputs.stream().map(Value::of).toList();
-        return worker.start(
-                number -> new Message.Run(
-                        number, code, Optional.of(method), key, Optional.empty(), false, results, values),
-                asks);
     }
 
     CallAsks asks(Optional<Emitter<? super Pickled>> stream) {

@@ -20,7 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * The object of an awake key whose class is written in Python. If its worker has died, a call ends with a {@code
  * LostProcess}. The shard then repeats that call with a new object.
  */
-sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restorable<byte[]>, TimerListener {
+final class KeyActor extends PythonActor
+        implements MethodCall.Receiver, Restorable<byte[]>, TimerListener, ChildObject {
     /** The time for a cancelled method to end, before its worker is replaced. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
@@ -34,25 +35,6 @@ sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restor
         super(instance);
         this.shared = shared;
         this.instance = instance;
-    }
-
-    private static KeyActor of(KeyWorker shared, Instance instance) {
-        try {
-            return Replaceable.create(shared, instance);
-        } catch (NoClassDefFoundError nodeOfEarlierRelease) {
-            return new KeyActor(shared, instance);
-        }
-    }
-
-    /** A class of its own, because the nodes of release bab90e384 lack this interface. */
-    private static final class Replaceable extends KeyActor implements ChildObject {
-        private Replaceable(KeyWorker shared, Instance instance) {
-            super(shared, instance);
-        }
-
-        static KeyActor create(KeyWorker shared, Instance instance) {
-            return new Replaceable(shared, instance);
-        }
     }
 
     /**
@@ -72,10 +54,6 @@ sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restor
             Inputs inputs,
             @AddedField Optional<Long> maxBytes)
             implements Fn<String, KeyActor>, NamedBody {
-        /** Reads the definitions of earlier releases. */
-        Factory(Mobula session, String definition, Program program, Code code, String type, Inputs inputs) {
-            this(session, definition, program, code, type, inputs, Optional.empty());
-        }
 
         @Override
         public KeyActor apply(String key) throws InterruptedException {
@@ -84,7 +62,7 @@ sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restor
             Runnable undo = () -> shared.leave(key, true);
             try {
                 PythonWorker worker = shared.worker(session, program, maxBytes);
-                KeyActor actor = KeyActor.of(
+                var actor = new KeyActor(
                         shared, new Instance(worker, Optional.of(new Message.Key(key, LAST_NUMBER.incrementAndGet()))));
                 undo = actor::close;
                 actor.instance.construct(code, values);
@@ -126,13 +104,13 @@ sealed class KeyActor extends PythonActor implements MethodCall.Receiver, Restor
         instance.restore(state);
     }
 
-    /** See {@link ChildObject}. */
+    @Override
     public boolean beginCall() {
         isInCall = shared.beginCall();
         return isInCall;
     }
 
-    /** See {@link ChildObject}. */
+    @Override
     public boolean endCall() {
         isInCall = false;
         return shared.endCall(key());

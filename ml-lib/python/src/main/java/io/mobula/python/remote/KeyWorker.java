@@ -2,8 +2,8 @@ package io.mobula.python.remote;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.ChildObject;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.worker.PythonWorker;
-import io.mobula.run.reuse.JobEnd;
 import io.mobula.serve.core.Vitals;
 import io.mobula.serve.replica.ReplicaMemory;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class KeyWorker {
     private static final LinkedHashMap<Suspect, Long> APART_UNTIL_NANOS = new LinkedHashMap<>();
 
     static {
-        JobEnd.always(() -> {
+        ThisProgram.resetAtEachEnd(() -> {
             synchronized (ALL) {
                 APART_UNTIL_NANOS.clear();
             }

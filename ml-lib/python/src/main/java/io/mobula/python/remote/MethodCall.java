@@ -6,6 +6,7 @@ import io.mobula.api.ActorStream;
 import io.mobula.api.Emitter;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
+import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.NamedBody;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +15,19 @@ import java.util.concurrent.CompletionStage;
 /**
  * The body of a call of a Python actor. Its result is one value, or a list of them. Keys store those that they send.
  *
- * @param method its name, which the concurrency group and the name of the call may follow, each after a tab
+ * @param group the concurrency group, which Python limits
+ * @param label replaces the method's name in lists
  */
-record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
+record MethodCall(
+        String method,
+        int results,
+        Inputs inputs,
+        boolean isUnlisted,
+        @AddedField Optional<String> group,
+        @AddedField Optional<String> label)
         implements ActorCall<MethodCall.Receiver, Object>, NamedBody {
     MethodCall(String method, int results, Inputs inputs) {
-        this(method, results, inputs, false);
+        this(method, results, inputs, false, Optional.empty(), Optional.empty());
     }
 
     /** An actor or a key. */
@@ -38,7 +46,7 @@ record MethodCall(String method, int results, Inputs inputs, boolean isUnlisted)
 
     @Override
     public String taskName() {
-        String name = method.substring(method.lastIndexOf('\t') + 1);
+        String name = label.orElse(method);
         return isUnlisted ? name + UNLISTED : name;
     }
 

@@ -75,7 +75,13 @@ record Orders(Peer peer) {
         String method = options.fields().text("method");
         if (options.flag("isJava")) return List.of(handle.callAsync(JavaCall.of(method, order.arguments())));
         Inputs inputs = Inputs.of(order.arguments().pickle(), order.dependencies());
-        var call = new MethodCall(method, options.results(), inputs, options.flag("isUnlisted"));
+        var call = new MethodCall(
+                method,
+                options.results(),
+                inputs,
+                options.flag("isUnlisted"),
+                options.text("group"),
+                options.text("label"));
         ActorHandle<RemoteActor> actor = options.retrying(handle);
         boolean isConcurrent = options.flag("isConcurrent");
         Optional<String> caller =

@@ -1,9 +1,9 @@
 package io.mobula.python.values;
 
 import io.mobula.api.Ref;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.json.Jackson2Annotations;
 import io.mobula.python.PythonValue;
-import io.mobula.run.reuse.JobEnd;
 import io.mobula.workflow.Content;
 import java.lang.foreign.MemorySegment;
 import java.lang.reflect.Array;
@@ -29,7 +29,7 @@ final class JavaTypes {
             .build();
 
     static {
-        JobEnd.always(MAPPER::clearCaches);
+        ThisProgram.resetAtEachEnd(MAPPER::clearCaches);
     }
 
     private JavaTypes() {}

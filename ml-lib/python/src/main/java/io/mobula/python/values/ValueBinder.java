@@ -1,10 +1,10 @@
 package io.mobula.python.values;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
 import io.mobula.python.PythonException;
 import io.mobula.python.PythonValue;
-import io.mobula.run.reuse.JobEnd;
 import java.lang.reflect.Array;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -41,7 +41,7 @@ final class ValueBinder {
             .build();
 
     static {
-        JobEnd.always(MAPPER::clearCaches);
+        ThisProgram.resetAtEachEnd(MAPPER::clearCaches);
     }
 
     private ValueBinder() {}

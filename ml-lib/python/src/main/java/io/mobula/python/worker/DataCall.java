@@ -25,7 +25,16 @@ public record DataCall<T>(Class<T> type, String name, List<?> arguments) {
                 : List.of(arguments, Map.of());
         List<Value> values = List.of(Value.ofData(both, "the arguments of " + name));
         return call -> new Message.Run(
-                call, Optional.empty(), Optional.of(name), key, Optional.of(form()), isConcurrent, 1, values);
+                call,
+                Optional.empty(),
+                Optional.of(name),
+                key,
+                Optional.of(form()),
+                isConcurrent,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                values);
     }
 
     /** Tells Python how to send the result. */

@@ -1,7 +1,7 @@
 package io.mobula.python.worker;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.project.Launch;
-import io.mobula.run.reuse.JobEnd;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +15,7 @@ final class Libraries {
     private static final Map<Launch, Libraries> OF_LAUNCH = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(OF_LAUNCH::clear);
+        ThisProgram.resetAtEachEnd(OF_LAUNCH::clear);
     }
 
     private List<String> modules = List.of();

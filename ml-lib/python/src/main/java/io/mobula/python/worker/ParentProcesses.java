@@ -1,10 +1,10 @@
 package io.mobula.python.worker;
 
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.WorkerSource;
-import io.mobula.run.reuse.JobEnd;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class ParentProcesses {
     private static final Map<Key, ParentProcesses> ALL = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(ParentProcesses::endAll);
+        ThisProgram.resetAtEachEnd(ParentProcesses::endAll);
     }
 
     private record Key(Launch launch, Map<String, String> variables) {}

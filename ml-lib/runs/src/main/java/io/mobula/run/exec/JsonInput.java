@@ -1,9 +1,9 @@
 package io.mobula.run.exec;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.json.JsonBinder;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
-import io.mobula.run.reuse.JobEnd;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +50,7 @@ public final class JsonInput {
     static final JsonMapper MAPPER = RULES.mapper();
 
     static {
-        JobEnd.always(MAPPER::clearCaches);
+        ThisProgram.resetAtEachEnd(MAPPER::clearCaches);
     }
 
     private final JavaType type;

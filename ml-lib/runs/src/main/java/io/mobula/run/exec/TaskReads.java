@@ -1,6 +1,5 @@
 package io.mobula.run.exec;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.RunEvent;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepReads;
@@ -35,7 +34,7 @@ final class TaskReads {
         return !assets.produces().isEmpty() || scope.producer.isInGraphWithReuse() ? Need.INPUTS : Need.FILES;
     }
 
-    Need askedOfHost() {
+    Need need() {
         return need;
     }
 
@@ -43,18 +42,12 @@ final class TaskReads {
         if (!scope.options.files().isEmpty()) declared = Optional.of(check().declared(scope.options.files()));
     }
 
-    /**
-     * All reads of the attempt that has succeeded. Empty if nothing has looked, or if a host of an earlier release has not
-     * said which files of a project were read.
-     */
-    Optional<StepReads> afterAttempt(Optional<StepReads> ofHost) {
+    /** All reads of the attempt that has succeeded. */
+    StepReads afterAttempt(StepReads ofHost) {
         List<String> files = scope.options.files();
-        if (files.isEmpty() || (ofHost.isEmpty() && hasProject())) return ofHost;
-        return Optional.of(declared.orElseGet(() -> ReadCheck.unknown(files)).and(ofHost.orElse(StepReads.NONE)));
-    }
-
-    private boolean hasProject() {
-        return !code.projectDigests().equals(ProjectDigests.NONE);
+        return files.isEmpty()
+                ? ofHost
+                : declared.orElseGet(() -> ReadCheck.unknown(files)).and(ofHost);
     }
 
     /** The reads of a cached result that differ now, in words. The key has its declared files. */

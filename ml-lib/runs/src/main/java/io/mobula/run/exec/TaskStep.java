@@ -316,7 +316,7 @@ public final class TaskStep {
                 policy.timeout(),
                 run.trace.map(trace -> trace.forHost(step.began())),
                 inputs.partitions(),
-                Optional.of(reads.askedOfHost().name()));
+                reads.need());
         var request = new Request<>(
                 run.attempt(step), label, demand, scope.options.atMostOnce(), scope.options.stopsAfterFailure(), work);
         var progress = new Progress(step);
@@ -344,18 +344,18 @@ public final class TaskStep {
                 .ifPresent(used -> run.writer.append(new RunEvent.Usage(
                         scope.path(), scope.options.demand().amounts(), used.cpuMillis(), used.allocatedBytes())));
         for (ArtifactUse use : result.artifacts()) run.writer.append(new RunEvent.Used(scope.path(), use));
-        Optional<StepReads> seen = result.unpackReads();
         RunEvent end = switch (result.ending()) {
             case Ending.Succeeded(Value value) ->
-                new RunEvent.Succeeded(scope.path(), value, false, run.now(), reads.afterAttempt(seen));
+                new RunEvent.Succeeded(
+                        scope.path(), value, false, run.now(), Optional.of(reads.afterAttempt(result.reads())));
             case Ending.Failed(Failure failure, var _) ->
                 failure.reason() == Failure.Reason.LOST ? lost(step, failure) : failed(step, failure);
         };
-        Optional<String> key = end instanceof RunEvent.Succeeded success && seen.isPresent()
+        Optional<String> key = end instanceof RunEvent.Succeeded success
                 ? cache.keyOf(new StepCache.Entry(success.value(), result.artifacts()))
                 : Optional.empty();
-        AssetOutputs.Recorded recorded = outputs.record(
-                step.began(), end, outputs.judge(result.assets().unpack(), result.artifacts()), key.orElse(""));
+        AssetOutputs.Recorded recorded =
+                outputs.record(step.began(), end, outputs.judge(result.assets(), result.artifacts()), key.orElse(""));
         if (key.isPresent() && recorded.end() instanceof RunEvent.Succeeded success)
             cache.put(key.get(), new StepCache.Entry(success.value(), result.artifacts(), success.reads()));
         CompletableFuture<Boolean> settled = end instanceof RunEvent.Failed && scope.options.stopsAfterFailure()

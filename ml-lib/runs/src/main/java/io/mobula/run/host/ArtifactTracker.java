@@ -130,8 +130,8 @@ public final class ArtifactTracker {
         isResultEmpty = true;
     }
 
-    synchronized AssetReports reports() {
-        return AssetReports.pack(new StepReports(reports, isResultEmpty));
+    synchronized StepReports reports() {
+        return new StepReports(Map.copyOf(reports), isResultEmpty);
     }
 
     /** Runs the body on this thread, with this tracker. */

@@ -8,7 +8,6 @@ import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.OutputTap;
 import io.mobula.api.spi.PrintableError;
-import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Sigterm;
 import io.mobula.api.spi.Tracer;
@@ -49,8 +48,8 @@ final class HostedStep {
     private OptionalLong beganMillis = OptionalLong.empty();
     private boolean announced;
     private volatile List<ArtifactUse> artifacts = List.of();
-    private volatile AssetReports assets = AssetReports.NONE;
-    private volatile Optional<StepReads> reads = Optional.empty();
+    private volatile StepReports assets = StepReports.NONE;
+    private volatile StepReads reads = StepReads.NONE;
     private volatile Optional<ThreadUsage> usage = Optional.empty();
     /** The reason for the interrupt; null until the body is stopped. */
     private volatile @Nullable Failure stopped;
@@ -82,7 +81,7 @@ final class HostedStep {
         if (!hasBegun()
                 && task.state() == Future.State.FAILED
                 && task.outcome() instanceof Outcome.Failure<Void>(PlacementException error)
-                && isOverQuota(error))
+                && "quota".equals(error.context().get("limit")))
             return Optional.of(Failure.ofRefusal(id.path(), String.valueOf(error.getMessage())));
         return Optional.empty();
     }
@@ -119,8 +118,8 @@ final class HostedStep {
             ended.accept(new Ending.Succeeded(save(values, room, value)));
         } catch (Exception | Error thrown) {
             artifacts = tracker.usesAfterFailure();
-
-            ended.accept(new Ending.Failed(lostProcess(thrown)
+            ended.accept(new Ending.Failed(Sigterm.loss()
+                    .or(() -> LostProcess.in(thrown))
                     .map(why -> Failure.ofLostChild(id.path(), why))
                     .orElseGet(() -> values.failure(id.path(), thrown))));
             if (thrown instanceof OutOfMemoryError) throw thrown;
@@ -134,21 +133,11 @@ final class HostedStep {
     }
 
     private @Nullable Object runBody(ArtifactTracker tracker) throws Throwable {
-        if (work.reads().isEmpty()) return tracker.run(work.body());
         Optional<String> partition = work.partitions().own().map(StoredPartition::key);
-        try (var files = new ReadTracker(ReadTracker.Need.valueOf(work.reads().get()), tracker.values(), partition)) {
+        try (var files = new ReadTracker(work.reads(), tracker.values(), partition)) {
             Object value = files.call(() -> tracker.run(work.body()));
-            reads = Optional.of(files.soFar());
+            reads = files.soFar();
             return value;
-        }
-    }
-
-    /** Must not throw, or the step would never end. During an upgrade, the node's API may be older than this class. */
-    private static Optional<String> lostProcess(Throwable thrown) {
-        try {
-            return Sigterm.loss().or(() -> LostProcess.in(thrown));
-        } catch (LinkageError earlierRelease) {
-            return Optional.empty();
         }
     }
 
@@ -216,12 +205,6 @@ final class HostedStep {
                 stopped == null || (ending instanceof Ending.Succeeded && stopped.reason() == Failure.Reason.CANCELLED)
                         ? ending
                         : new Ending.Failed(stopped);
-        return new Result(
-                counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets, reads.map(Result::pack));
-    }
-
-    /** The nodes of release {@code f9ca2fbd} name the quota only in the message. */
-    private static boolean isOverQuota(PlacementException error) {
-        return "quota".equals(error.context().get("limit")) || error.detail().contains(Projects.QUOTA_REASON);
+        return new Result(counted, output.takeRest(), artifacts, usage.filter(_ -> announced), assets, reads);
     }
 }

@@ -13,6 +13,8 @@ public record StepReports(Map<String, VersionReport> byAsset, boolean isResultEm
     /** In place of an asset's name: the version and metadata of the result, for each asset without its own version. */
     public static final String RESULT = "";
 
+    static final StepReports NONE = new StepReports(Map.of(), false);
+
     public VersionReport of(String asset) {
         VersionReport own = byAsset.getOrDefault(asset, VersionReport.EMPTY);
         VersionReport result = byAsset.get(RESULT);

@@ -1,7 +1,7 @@
 package io.mobula.run.host;
 
 import io.mobula.api.spi.SubmitLimit;
-import io.mobula.run.reuse.JobEnd;
+import io.mobula.api.spi.ThisProgram;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +17,7 @@ public final class Threads {
     private static final Set<Runnable> WAKE_UPS = ConcurrentHashMap.newKeySet();
 
     static {
-        JobEnd.always(() -> List.copyOf(WAKE_UPS).forEach(Runnable::run));
+        ThisProgram.resetAtEachEnd(() -> List.copyOf(WAKE_UPS).forEach(Runnable::run));
     }
 
     private Threads() {}

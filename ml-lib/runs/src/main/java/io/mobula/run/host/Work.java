@@ -1,6 +1,5 @@
 package io.mobula.run.host;
 
-import io.mobula.api.spi.AddedField;
 import io.mobula.run.core.Demand;
 import io.mobula.run.partition.StepPartitions;
 import io.mobula.run.reads.ReadTracker;
@@ -13,7 +12,7 @@ import java.util.Optional;
  * @param label the name of the task in lists and logs
  * @param program a class of the user's program, whose loader decodes the values
  * @param timeout the limit for one attempt, from the start of its body
- * @param reads the name of a {@link ReadTracker.Need}. Hosts of earlier releases lack that class
+ * @param reads how closely the host must watch the body's files
  */
 public record Work(
         String label,
@@ -23,27 +22,4 @@ public record Work(
         Optional<Duration> timeout,
         Optional<StepTrace> trace,
         StepPartitions partitions,
-        @AddedField Optional<String> reads) {
-    /** The form of release {@code bab90e384}. */
-    public Work(
-            String label,
-            StepBody body,
-            Class<?> program,
-            Demand demand,
-            Optional<Duration> timeout,
-            Optional<StepTrace> trace,
-            StepPartitions partitions) {
-        this(label, body, program, demand, timeout, trace, partitions, Optional.empty());
-    }
-
-    /** The form that deciders of earlier releases send. */
-    public Work(
-            String label,
-            StepBody body,
-            Class<?> program,
-            Demand demand,
-            Optional<Duration> timeout,
-            Optional<StepTrace> trace) {
-        this(label, body, program, demand, timeout, trace, StepPartitions.NONE);
-    }
-}
+        ReadTracker.Need reads) {}

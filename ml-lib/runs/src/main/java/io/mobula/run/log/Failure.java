@@ -53,8 +53,7 @@ public record Failure(
     }
 
     /**
-     * An exception in a form that can be shown without its class. The added fields have only classes of the JDK, because
-     * a step host sends them to a decider that may be of an earlier release.
+     * An exception in a form that can be shown without its class.
      *
      * @param types the names of its class and superclasses
      * @param marks the names of {@link Mark}s; null if there are none
@@ -75,7 +74,6 @@ public record Failure(
             stack = ShortText.of(stack, MOST_STACK_CHARS);
         }
 
-        /** The form of release {@code bab90e384}. */
         public Thrown(List<String> types, String stack, Value exception) {
             this(types, stack, exception, null, 0, Optional.empty(), 0);
         }

@@ -2,10 +2,7 @@ package io.mobula.run.log;
 
 import java.util.List;
 
-/**
- * The libraries' way to cut a text that is too long to store or to show. It is not in the API, because during an upgrade
- * the libraries also run in executors that have the API of the last release (ADR 60).
- */
+/** Cuts a text that is too long to store or to show. */
 public final class ShortText {
     private ShortText() {}
 

@@ -115,9 +115,15 @@ public record Values(RunStorage storage, ClassLoader classes, Duration patience)
 
     /** Describes an exception, and saves it if it can travel. Never throws, because nobody would hear of the failure. */
     public Failure failure(String step, Throwable original) {
+        return original instanceof CommandExitException command
+                ? failure(step, command.plain(), command.exit())
+                : failure(step, original, Optional.empty());
+    }
+
+    private Failure failure(String step, Throwable original, Optional<CommandExit> exit) {
         var types = new ArrayList<>(RetryRule.typesOf(original.getClass()));
         try {
-            return failure(step, PrintableError.of(original), types, CommandExit.of(original));
+            return failure(step, PrintableError.of(original), types, exit);
         } catch (RuntimeException | Error unprintable) {
             String message = types.getFirst() + ", whose description failed with "
                     + unprintable.getClass().getName();

@@ -59,8 +59,8 @@ final class CapturedReads implements AutoCloseable {
             // The kernel reports a link's file in its own folder.
             return FileTree.named(real, MAX_ENTRIES)
                     .filter(tree -> tree.files().keySet().stream().noneMatch(Files::isSymbolicLink))
-                    .flatMap(tree -> ReadTracker.watch(
-                                    storage, tree.isFolder() ? tree.folders() : List.of(real.resolveSibling("")))
+                    .flatMap(tree -> storage.watchReads(
+                                    tree.isFolder() ? tree.folders() : List.of(real.resolveSibling("")))
                             .map(watch -> new Place(name, path, tree, watch)));
         } catch (IOException unreadable) {
             return Optional.empty();

@@ -3,7 +3,7 @@ package io.mobula.run.reads;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.CodeHash;
-import io.mobula.run.reuse.JobEnd;
+import io.mobula.api.spi.ThisProgram;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -35,7 +35,7 @@ public record JavaTexts(List<String> inCode, List<String> inValues) {
     private static volatile ClassValue<Map<Key, List<String>>> known = nothingKnown();
 
     static {
-        JobEnd.always(() -> known = nothingKnown());
+        ThisProgram.resetAtEachEnd(() -> known = nothingKnown());
     }
 
     private static ClassValue<Map<Key, List<String>>> nothingKnown() {

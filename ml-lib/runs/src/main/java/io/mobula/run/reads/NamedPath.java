@@ -50,7 +50,7 @@ record NamedPath(Path path, FileTree before, Optional<ReadWatch> watch, Counts c
         for (Path folder : tree.folders()) folders.addAll(List.of(folder, folder.resolve(FileTree.COMPILED)));
         if (Files.isRegularFile(path) && (counts == Counts.OPENED_FILES || need.seesEdits()))
             folders.add(path.toRealPath().resolveSibling(""));
-        Optional<ReadWatch> watch = folders.isEmpty() ? Optional.empty() : ReadTracker.watch(storage, folders);
+        Optional<ReadWatch> watch = folders.isEmpty() ? Optional.empty() : storage.watchReads(folders);
         var hashes = new HashMap<Path, String>();
         if (watch.isEmpty() && need.seesEdits() && tree.sizeBytes() <= FileDigests.MAX_HASHED_BYTES)
             for (Path file : tree.files().keySet())

@@ -29,11 +29,7 @@ record ProjectReads(ProjectWatch watch, JavaPaths paths, boolean isLong) {
 
     /** Empty if this system cannot tell which files are opened. */
     static Optional<ProjectReads> begin(RunStorage storage, JavaPaths paths, boolean isLong) {
-        try {
-            return storage.watchProject().map(watch -> new ProjectReads(watch, paths, isLong));
-        } catch (LinkageError earlierRelease) {
-            return Optional.empty();
-        }
+        return storage.watchProject().map(watch -> new ProjectReads(watch, paths, isLong));
     }
 
     /**

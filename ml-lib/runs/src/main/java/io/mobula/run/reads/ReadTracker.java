@@ -4,7 +4,6 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ReadWatch;
-import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.ValueDigest;
 import io.mobula.run.log.StepReads;
@@ -106,15 +105,7 @@ public final class ReadTracker implements AutoCloseable {
 
     /** Empty if this system cannot tell which files are opened. */
     public Optional<ReadWatch> watch(Collection<Path> folders) {
-        return watch(values.storage(), folders);
-    }
-
-    static Optional<ReadWatch> watch(RunStorage storage, Collection<Path> folders) {
-        try {
-            return storage.watchReads(folders);
-        } catch (LinkageError earlierRelease) {
-            return Optional.empty();
-        }
+        return values.storage().watchReads(folders);
     }
 
     /** Names the absolute paths in a word of a command, in shell code, or in a text of a program. */

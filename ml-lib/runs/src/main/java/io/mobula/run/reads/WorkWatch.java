@@ -4,10 +4,10 @@ import io.mobula.api.Mobula;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.Values;
-import io.mobula.run.reuse.JobEnd;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,8 +38,8 @@ public final class WorkWatch implements AutoCloseable {
     private static final Set<ResultFolder> RESULT_FOLDERS = ConcurrentHashMap.newKeySet();
 
     static {
-        JobEnd.always(RESULT_FOLDERS::clear);
-        JobEnd.always(() -> HAS_WARNED.set(false));
+        ThisProgram.resetAtEachEnd(RESULT_FOLDERS::clear);
+        ThisProgram.resetAtEachEnd(() -> HAS_WARNED.set(false));
     }
 
     private static final ScopedValue<WorkWatch> CURRENT = ScopedValue.newInstance();

@@ -1,5 +1,6 @@
 package io.mobula.run.reuse;
 
+import io.mobula.api.spi.ThisProgram;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -24,7 +25,7 @@ public final class CachedThreads implements Executor {
                 .factory();
         this.maxThreads = maxThreads;
         this.pool = newPool();
-        JobEnd.always(this::replacePool);
+        ThisProgram.resetAtEachEnd(this::replacePool);
     }
 
     public CachedThreads(String name) {

@@ -1,5 +1,6 @@
 package io.mobula.run.reuse;
 
+import io.mobula.api.spi.ThisProgram;
 import java.util.UUID;
 
 /** Names the work of the running job in this process. */
@@ -7,7 +8,7 @@ public final class LocalJob {
     private static volatile String id = UUID.randomUUID().toString();
 
     static {
-        JobEnd.always(() -> id = UUID.randomUUID().toString());
+        ThisProgram.resetAtEachEnd(() -> id = UUID.randomUUID().toString());
     }
 
     private LocalJob() {}

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.spi.Transaction;
 import io.mobula.run.asset.AssetRecipe;
-import io.mobula.run.asset.AssetReport;
 import io.mobula.run.asset.AssetStore;
 import io.mobula.run.asset.CheckResult;
 import io.mobula.run.asset.Located;
@@ -175,25 +174,6 @@ class AssetFormatsTest {
                 "01044e4f4e4500000105736c696365076d697373696e67",
                 new StoredSlice(List.of(), List.of(), List.of(), true).addTo(StoredCause.NONE));
         assertEquals(slice, StoredSlice.of(slice.addTo(cause).in(Optional.of(ZoneOffset.UTC))));
-    }
-
-    @Test
-    void aHostSendsItsReportAsEarlierDecidersExpectIt() {
-        var sent = new AssetReport(
-                "58074da5bf4d503e",
-                Map.of(
-                        "rows", "52",
-                        "location", "/d/s.csv",
-                        "format", "csv",
-                        "\tlocation", "/d/s.csv",
-                        "\tlocation.reading", "csv\n{}",
-                        "\tlocation.contents", "c0ffee",
-                        "\tpreview", "2\t52\ncity\tn\nTEXT\tINT\nZürich\t7\n\t\n",
-                        "\tcolumns", "city\tTEXT\nn\tINT",
-                        "\tfiles", "in\ti1\tl1\tr1\t*\t.txt"),
-                List.of(CHECK));
-        assertEquals(sent, AssetReport.pack(OF_BODY));
-        assertEquals(OF_BODY, sent.unpack());
     }
 
     @Test

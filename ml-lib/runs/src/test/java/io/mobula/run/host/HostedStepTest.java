@@ -12,6 +12,8 @@ import io.mobula.api.spi.Tracer;
 import io.mobula.run.core.AttemptId;
 import io.mobula.run.core.Demand;
 import io.mobula.run.log.Ending;
+import io.mobula.run.partition.StepPartitions;
+import io.mobula.run.reads.ReadTracker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,14 @@ class HostedStepTest {
             throw thrown;
         };
         var work = new Work(
-                "fit", body, HostedStepTest.class, new Demand(Map.of(), 0), Optional.empty(), Optional.empty());
+                "fit",
+                body,
+                HostedStepTest.class,
+                new Demand(Map.of(), 0),
+                Optional.empty(),
+                Optional.empty(),
+                StepPartitions.NONE,
+                ReadTracker.Need.FILES);
         var step = new HostedStep(new AttemptId("nightly-1", "fit", 1, 1), work, mobula.submit(() -> {}));
         step.task.get();
         var endings = new ArrayList<Ending>();

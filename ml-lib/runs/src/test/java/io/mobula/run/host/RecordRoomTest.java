@@ -11,7 +11,6 @@ import io.mobula.run.log.Ending;
 import io.mobula.run.log.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecordRoomTest {
@@ -31,7 +30,7 @@ class RecordRoomTest {
     private void endSteps(int count) {
         for (int i = 0; i < count; i++) {
             room.require(RESULT);
-            unrecorded.add(new Result(new Ending.Succeeded(RESULT), "", List.of(), Optional.empty()));
+            unrecorded.add(Result.of(new Ending.Succeeded(RESULT)));
         }
     }
 

@@ -60,8 +60,11 @@ class FailureTest {
     void theFieldsTravelAndAreStoredWithoutTheirEarlierForms() {
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             var values = new Values(RunStorage.of(mobula), FailureTest.class.getClassLoader());
-            IOException thrown = EXIT.attachTo(new IOException("other words"));
+            IOException thrown = new CommandExitException(EXIT, "other words");
             assertEquals(Optional.of(EXIT), values.failure("a", thrown).thrown().exit());
+            assertEquals(
+                    CLASSES.getFirst(),
+                    values.failure("a", thrown).thrown().types().getFirst());
 
             Failure failure = failure(Failure.ofDrain("a").thrown().with(EXIT).withRetryAfter(7));
             assertEquals(List.of(), failure.thrown().types());

@@ -1,9 +1,9 @@
 package io.mobula.serve.replica;
 
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.json.Jackson2Annotations;
 import io.mobula.json.JsonErrors;
 import io.mobula.json.JsonRules;
-import io.mobula.run.reuse.JobEnd;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -13,7 +13,7 @@ public final class Json {
     static final JsonRules RULES = JsonRules.ofRoutes();
 
     static {
-        JobEnd.always(RULES.mapper()::clearCaches);
+        ThisProgram.resetAtEachEnd(RULES.mapper()::clearCaches);
     }
 
     private Json() {}

@@ -1,7 +1,7 @@
 package io.mobula.serve.routing;
 
 import io.mobula.api.spi.SubmitLimit;
-import io.mobula.run.reuse.JobEnd;
+import io.mobula.api.spi.ThisProgram;
 import io.netty.util.HashedWheelTimer;
 import io.netty.util.Timeout;
 import io.netty.util.Timer;
@@ -18,7 +18,7 @@ public final class Timers {
     private static volatile Timers ofJob = new Timers();
 
     static {
-        JobEnd.always(Timers::replace);
+        ThisProgram.resetAtEachEnd(Timers::replace);
     }
 
     private final Timer requests =

@@ -65,7 +65,7 @@ final class BorrowedModule implements AutoCloseable {
             } catch (WaitInterruptedException interrupt) {
                 throw interrupt;
             } catch (MobulaException | IllegalStateException | RegisteredWorkflows.Refusal refused) {
-                // Viewers and tasks cannot start a job, and nodes of an earlier release lack the classes of its tasks.
+                // Viewers and tasks cannot start a job.
                 LOG.debug("No task can look at asset {} with the code of workflow {}", asset, name, refused);
             }
         }

@@ -1,7 +1,7 @@
 package io.mobula.workflow.container;
 
 import io.mobula.api.spi.SearchPath;
-import io.mobula.run.reuse.JobEnd;
+import io.mobula.api.spi.ThisProgram;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class Engines {
     private static final Map<String, Engine> CHOSEN = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(CHOSEN::clear);
+        ThisProgram.resetAtEachEnd(CHOSEN::clear);
     }
 
     private Engines() {}

@@ -1,6 +1,6 @@
 package io.mobula.workflow.container;
 
-import io.mobula.run.reuse.JobEnd;
+import io.mobula.api.spi.ThisProgram;
 import io.mobula.workflow.Command;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +20,7 @@ final class MovingTags {
     private static final Map<String, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
 
     static {
-        JobEnd.always(PULLED::clear);
+        ThisProgram.resetAtEachEnd(PULLED::clear);
     }
 
     private MovingTags() {}

@@ -9,6 +9,7 @@ import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.run.log.CommandExit;
+import io.mobula.run.log.CommandExitException;
 import io.mobula.workflow.Artifact;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Content;
@@ -180,7 +181,7 @@ public final class CommandRun {
 
     private IOException exitFailure(int code, CommandOutput output, String hint) {
         var exit = new CommandExit(program, code);
-        return exit.attachTo(new IOException(exit.message(output.lastErrors()) + hint + missingFileHint()));
+        return new CommandExitException(exit, exit.message(output.lastErrors()) + hint + missingFileHint());
     }
 
     private interface End {
