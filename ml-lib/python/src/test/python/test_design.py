@@ -1,12 +1,17 @@
 """The package's folders, and its agreement with Java."""
 
 import ast
+import inspect
 import pickle
 import re
 from pathlib import Path
 
+import pytest
+
 import mobula
+from mobula._flow.steps import StepStarter
 from mobula._protocol import messages, packing, refusals
+from mobula._remote import actors, functions, keys, options
 from mobula._values import pickles, sharing
 
 PACKAGE = Path(mobula.__file__).parent
@@ -73,3 +78,34 @@ def test_pickles_keep_the_names_that_stored_digests_cover():
 def test_all_lists_each_export_that_hides_no_built_in_function():
     exports = {name for name in dir(mobula) if not name.startswith("_") and callable(getattr(mobula, name))}
     assert set(mobula.__all__) == exports - {"map"}
+
+
+def keywords_of(function):
+    parameters = inspect.signature(function).parameters.values()
+    return {one.name: one.annotation for one in parameters if one.kind is one.KEYWORD_ONLY}
+
+
+@pytest.mark.parametrize(
+    ("function", "known"),
+    [
+        (mobula.remote, (*options.OF_TASK, *options.OF_ACTOR)),
+        (mobula.method, options.OF_METHOD),
+        (mobula.map, options.OF_MAP),
+        (mobula.map_lazily, options.OF_MAP),
+        (functions.RemoteFunction.options, options.OF_TASK),
+        (actors.ActorClass.options, options.OF_ACTOR),
+        (actors.ActorMethod.options, options.OF_METHOD),
+        (keys.ActorsByKey.options, options.OF_KEYS),
+    ],
+)
+def test_a_function_names_each_of_its_options(function, known):
+    assert keywords_of(function).keys() == {name for name in known if not name.startswith("_")}
+
+
+def test_a_step_names_the_keywords_of_its_function():
+    only_in_scripts = {"keep_checkpoints", "detached", "quiet", "preload"}
+    for name, more in {"sweep": set(), "train": {"secrets"}, "deploy": set()}.items():
+        all_of = keywords_of(getattr(mobula, name))
+        expected = {key: kind for key, kind in all_of.items() if key not in only_in_scripts | more}
+        assert keywords_of(getattr(mobula.Steps, name)) == expected
+        assert name == "deploy" or keywords_of(getattr(StepStarter, name)) == expected

@@ -6,9 +6,11 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 from types import ModuleType
-from typing import Any, TypeVar
+from typing import Any, ParamSpec, TypeVar
 
 F = TypeVar("F", bound=Callable[..., Any])
+P = ParamSpec("P")
+R = TypeVar("R")
 
 MAIN = "__main__"
 """The module of a notebook, of a prompt and of a script. In a worker, it has the snapshot of the program."""
@@ -35,6 +37,20 @@ def has_name(code: object) -> bool:
 def signature_of(code: Any, *, follow_wrapped: bool = True) -> inspect.Signature:
     """From Python 3.14 on, an annotation may name what only type checkers import. It then becomes a `ForwardRef`."""
     return inspect.signature(code, follow_wrapped=follow_wrapped, **_lenient("annotation_format"))
+
+
+def with_parameters_of(model: Callable[P, object]) -> Callable[[Callable[..., R]], Callable[P, R]]:
+    """Gives a function with `**keywords` the named, typed parameters that editors, type checkers and `help` show.
+
+    The function gets only the given keywords, in their order, on which the digests of stored steps depend.
+    """
+
+    def decorate(function: Callable[..., R]) -> Callable[P, R]:
+        result = signature_of(function).return_annotation
+        vars(function)["__signature__"] = signature_of(model).replace(return_annotation=result)
+        return function
+
+    return decorate
 
 
 def annotations_of(code: Any) -> dict[str, Any]:

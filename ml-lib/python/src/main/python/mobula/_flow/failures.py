@@ -6,6 +6,7 @@ from typing import Any
 
 from mobula import _raised
 from mobula._errors import StepFailed
+from mobula._protocol.refusals import in_python_words
 from mobula.exceptions import RayTaskError
 
 NUMBER = "_number"
@@ -18,7 +19,7 @@ def pack(error: BaseException) -> bytes:
 
 def read(answer: Mapping[str, Any]) -> BaseException:
     """A StepFailed, which is also of the class that the task has raised. A step's saved arguments may name this."""
-    plain = StepFailed(answer["code"], answer["message"], answer["step"], answer["types"])
+    plain = StepFailed(answer["code"], in_python_words(answer["message"]), answer["step"], answer["types"])
     vars(plain)[NUMBER] = answer["number"]
     try:
         cause = pickle.loads(answer["raised"])

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 from mobula._flow import changed_globals, inputs, options, remote_functions
 from mobula._flow.changed_globals import ChangedGlobals, Counted, StepChanges
 from mobula._flow.options import Options
+from mobula._flow.parameters import Code
 from mobula._flow.workflow import Workflow
 from mobula._names import has_name, label_of, target_of
 from mobula._snapshot.code_hash import code_hash, project_roots
@@ -14,7 +15,6 @@ from mobula._values import choices, models
 from mobula._values.plain import to_json
 from mobula._values.values import mixed, pickled
 
-Code = Callable[..., object] | str
 Arguments = tuple[tuple[object, ...], Mapping[str, object]]
 Entry = tuple[object, Mapping[str, object]]
 """The contents of a file, and the values that it only names."""

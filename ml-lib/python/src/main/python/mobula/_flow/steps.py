@@ -7,10 +7,12 @@ from datetime import datetime, timedelta, timezone
 from os import PathLike
 from typing import Any, Concatenate, Generic, Literal, NoReturn, ParamSpec, TypeVar
 
-from mobula._flow import failures, options
+from mobula._flow import failures, options, parameters
 from mobula._flow.changed_globals import ChangedGlobals
 from mobula._flow.options import Options, Seconds
-from mobula._flow.requests import Code, Request, Requests
+from mobula._flow.parameters import Code
+from mobula._flow.requests import Request, Requests
+from mobula._names import with_parameters_of
 from mobula._protocol.caller import ask
 from mobula._values.values import data
 
@@ -107,14 +109,17 @@ class Steps:
         results: list[R] = self._run(self._requests().map(name, items, function, (args, kwargs)))
         return results
 
+    @with_parameters_of(parameters.of_sweep)
     def sweep(self, name: str, function: Code, /, **keywords: object) -> dict[str, Any]:
         """Runs a sweep with the keywords of `mobula.sweep`. Returns the best `config`, `metrics` and `checkpoint`."""
         return dict(self._run(self._requests().sweep(name, function, keywords)))
 
+    @with_parameters_of(parameters.of_train)
     def train(self, name: str, function: Code, /, **keywords: object) -> dict[str, Any]:
         """Trains with the keywords of `mobula.train`. Returns the last `metrics` and `checkpoint`."""
         return dict(self._run(self._requests().train(name, function, keywords)))
 
+    @with_parameters_of(parameters.of_deploy)
     def deploy(self, name: str, cls: Code, /, **keywords: object) -> dict[str, Any]:
         """Deploys a class with the keywords of `mobula.deploy`. Returns its `version` and `url` when it serves."""
         return dict(self._run(self._requests().deploy(name, cls, keywords)))
@@ -226,8 +231,10 @@ class StepStarter:
     ) -> StartedStep[list[R]]:
         return self._start(self._requests.map(name, items, function, (args, kwargs)))
 
+    @with_parameters_of(parameters.of_sweep)
     def sweep(self, name: str, function: Code, /, **keywords: object) -> StartedStep[dict[str, Any]]:
         return self._start(self._requests.sweep(name, function, keywords))
 
+    @with_parameters_of(parameters.of_train)
     def train(self, name: str, function: Code, /, **keywords: object) -> StartedStep[dict[str, Any]]:
         return self._start(self._requests.train(name, function, keywords))

@@ -15,9 +15,9 @@ from mobula._client.deployment import DeploymentOverHttp
 from mobula._client.run import RunOverHttp
 from mobula._client.upload import Upload
 from mobula._errors import MobulaError
+from mobula._flow.parameters import IfChanged
 from mobula._flow.workflow import Workflow
 from mobula._libraries import named, services, workflows
-from mobula._libraries.fitting import IfChanged
 from mobula._libraries.runs import Run
 from mobula._libraries.services import Deployment
 from mobula._remote import program

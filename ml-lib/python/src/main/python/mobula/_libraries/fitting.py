@@ -5,15 +5,13 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Literal
 
 from mobula._flow import inputs
+from mobula._flow.parameters import IfChanged, Search
 from mobula._libraries import named
 from mobula._libraries.results import SweepResults
 from mobula._libraries.runs import Run
 from mobula._libraries.script import Code, Needs, Script, collect_files, note
 from mobula._remote.options import text as checked_text
 from mobula._settings import preview
-
-IfChanged = Literal["stop", "keep", "repeat"]
-Search = Literal["random", "grid", "quasi-random", "tpe", "cma-es", "gaussian-process", "bohb"]
 
 _OF_CALL = ("name", "function", "with_", "preload", "keep_checkpoints", "detached", "quiet")
 """The parameters that are no keys of a step."""

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from mobula._errors import MobulaError
 from mobula._flow import inputs
+from mobula._flow.parameters import Routes
 from mobula._libraries.fitting import TrainResult
 from mobula._libraries.handle import DeploymentHandle
 from mobula._libraries.results import SweepResults, TrialResult
@@ -24,9 +25,6 @@ from mobula._values import models, pickles
 
 if TYPE_CHECKING:
     from mobula._client.deployment import DeploymentOverHttp
-
-Routes = Mapping[str, str]
-"""The name of a method for each path."""
 
 _POLL_SECONDS = 1
 _NO_MODEL: Any = object()

@@ -5,8 +5,8 @@ from datetime import datetime
 from typing import Any, Literal, ParamSpec, TypeVar
 
 from mobula._flow import inputs
+from mobula._flow.parameters import IfChanged
 from mobula._flow.workflow import Workflow, inputs_of, require_workflow
-from mobula._libraries.fitting import IfChanged
 from mobula._libraries.runs import OwnRun, Run
 from mobula._libraries.script import Needs, Script, value_of
 from mobula._names import MAIN

@@ -10,9 +10,10 @@ from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
 from mobula._errors import MobulaError
+from mobula._names import with_parameters_of
 from mobula._protocol.messages import Call, Held
 from mobula._protocol.packing import Inside, Objects
-from mobula._remote import calls, encryption, java, options, state
+from mobula._remote import calls, encryption, java, options, parameters, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
@@ -50,6 +51,7 @@ class _Description(NamedTuple):
 _OF_JAVA = _Description("from Java", False, 0, {}, is_java=True)
 
 
+@with_parameters_of(parameters.of_method)
 def method(**given: Any) -> Callable[[F], F]:
     """Gives a method of an actor class its default options."""
     own = options.checked(given, options.OF_METHOD, "methods")
@@ -145,6 +147,7 @@ class ActorClass(Constant):
         retries = options.retries(given.get("max_task_retries", 0))
         return _Description(self.__name__, is_concurrent, retries, dict.fromkeys(_OF_EACH_ACTOR, common) | methods)
 
+    @with_parameters_of(parameters.of_actor)
     def options(self, **changes: Any) -> ActorClass:
         """This class with other options."""
         return ActorClass(self._code, options.changed(self._given, changes, options.OF_ACTOR, "actors"))
@@ -292,6 +295,7 @@ class ActorMethod(Constant):
             "hasOwnRetries": "max_task_retries" in given or bool(given.get("retry_exceptions")),
         }
 
+    @with_parameters_of(parameters.of_call)
     def options(self, **changes: Any) -> ActorMethod:
         """This method with other options."""
         if changes and self._actor.describe().is_java:

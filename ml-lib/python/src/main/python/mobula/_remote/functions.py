@@ -6,9 +6,10 @@ import functools
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn, overload
 
+from mobula._names import with_parameters_of
 from mobula._protocol.connection import Connection
 from mobula._protocol.messages import Held, Submit
-from mobula._remote import calls, options
+from mobula._remote import calls, options, parameters
 from mobula._remote.actors import ActorClass
 from mobula._remote.code import Code, Constant, name_of
 from mobula._remote.options import Given
@@ -18,13 +19,18 @@ DEFAULT_RETRIES = 3
 
 
 @overload
-def remote(target: type, /, **given: Any) -> ActorClass: ...
+def remote(target: type, /) -> ActorClass: ...  # type: ignore[overload-overlap]
 @overload
-def remote(target: Callable[..., Any], /, **given: Any) -> RemoteFunction: ...
+def remote(target: Callable[..., Any], /) -> RemoteFunction: ...
 @overload
-def remote(**given: Any) -> Callable[[Any], Any]: ...
+@with_parameters_of(parameters.of_remote)
+def remote(target: Any = None, /, **given: Any) -> Any: ...
+@with_parameters_of(parameters.of_remote)
 def remote(target: Any = None, /, **given: Any) -> Any:
     """Makes a function a remote function, and a class an actor class. Write `@remote` or `@remote(num_cpus=2)`.
+
+    `num_returns`, `retry_exceptions`, `max_retries` and `max_calls` are for functions. The options from `namespace` on
+    are for classes. None means the default.
 
     As in Ray, the attribute `__ray_invocation_decorator__` of a function or method wraps its `.remote` in the caller.
 
@@ -100,6 +106,7 @@ class RemoteFunction(Constant):
             self._options = sent
         return sent
 
+    @with_parameters_of(parameters.of_task)
     def options(self, **changes: Any) -> RemoteFunction:
         """This function with other options."""
         return RemoteFunction(self._code, options.changed(self._given, changes, options.OF_TASK, "tasks"))

@@ -7,10 +7,10 @@ import inspect
 from collections.abc import Iterator
 from typing import Any, NoReturn
 
-from mobula._names import signature_of
+from mobula._names import signature_of, with_parameters_of
 from mobula._protocol import caller
 from mobula._protocol.packing import Objects
-from mobula._remote import actors, calls, encryption, key_arguments, options, state
+from mobula._remote import actors, calls, encryption, key_arguments, options, parameters, state
 from mobula._remote.code import Code, Constant
 from mobula._remote.generators import ObjectRefGenerator
 from mobula._remote.options import Given
@@ -62,11 +62,9 @@ class ActorsByKey(Constant):
             self._ask("define_keys", *named, packed, Objects(dependencies))
         return self
 
+    @with_parameters_of(parameters.of_keys)
     def options(self, **changes: Any) -> ActorsByKey:
-        """These actors with options for `define`.
-
-        They are `sleep_after`, `call_timeout`, `max_attempts`, `max_memory`, `check_states`, `where` and `runtime_env`.
-        """
+        """These actors with options for `define`."""
         return dataclasses.replace(self, _given=options.changed(self._given, changes, options.OF_KEYS, "actors by key"))
 
     def of(self, key: str) -> KeyHandle:

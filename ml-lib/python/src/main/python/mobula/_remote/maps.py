@@ -2,7 +2,7 @@
 
 import contextlib
 import inspect
-from collections.abc import Callable, Generator, Iterable, Sized
+from collections.abc import Callable, Generator, Iterable, Mapping, Sized
 from typing import Any, TypeVar
 
 from mobula._remote import calls, options
@@ -11,33 +11,62 @@ from mobula._remote.code import FixedCode, name_of
 from mobula._remote.functions import DEFAULT_RETRIES, RemoteFunction
 from mobula._remote.items import Source, ThreadSource, code_of
 from mobula._remote.parallel_map import ParallelMap
+from mobula._remote.parameters import Placement, Retried
 from mobula._remote.program import current
 
 T = TypeVar("T")
 R = TypeVar("R")
 
 
-def map(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> list[R]:
+def map(
+    items: Iterable[T],
+    function: Callable[[T], R],
+    /,
+    *,
+    num_cpus: float | None = None,
+    num_gpus: float | None = None,
+    memory: float | None = None,
+    resources: Mapping[str, float] | None = None,
+    name: str | None = None,
+    runtime_env: Mapping[str, Any] | None = None,
+    scheduling_strategy: Placement | None = None,
+    retry_exceptions: Retried | None = None,
+    max_retries: int | None = None,
+) -> list[R]:
     """Applies a function to all items in parallel, and returns the results in the order of the items.
 
     The items run in batches, whose sizes follow their measured time. The function may be plain or remote, and must not
-    change the variables that it uses. The options are those of tasks, such as `num_cpus`.
+    change the variables that it uses. The options are those of tasks, and replace those of a remote function.
 
     The exception of the first item that fails is raised as `get` raises it, with the attribute `item_index`.
 
     If an item is a ref, the function gets the ref, and not its value.
     """
-    task = _task_for_batches(function, given)
+    task = _task_for_batches(function, locals())
     return list(ParallelMap(Source(items), task, _size(items)).results())
 
 
-def map_lazily(items: Iterable[T], function: Callable[[T], R], /, **given: Any) -> Generator[R, None, None]:
+def map_lazily(
+    items: Iterable[T],
+    function: Callable[[T], R],
+    /,
+    *,
+    num_cpus: float | None = None,
+    num_gpus: float | None = None,
+    memory: float | None = None,
+    resources: Mapping[str, float] | None = None,
+    name: str | None = None,
+    runtime_env: Mapping[str, Any] | None = None,
+    scheduling_strategy: Placement | None = None,
+    retry_exceptions: Retried | None = None,
+    max_retries: int | None = None,
+) -> Generator[R, None, None]:
     """Like `map`, for items or results that do not fit into memory, or never end.
 
     The work starts when the generator is read, and stays a bounded distance ahead of its reader. Closing or dropping
     the generator cancels the rest. Another thread reads the items, so results arrive also while the input blocks.
     """
-    task = _task_for_batches(function, given)
+    task = _task_for_batches(function, locals())
     return ParallelMap(ThreadSource(items), task, _size(items)).results()
 
 
@@ -47,7 +76,8 @@ def _size(items: Iterable[Any]) -> int | None:
     return None
 
 
-def _task_for_batches(function: Any, given: dict[str, Any]) -> RemoteFunction:
+def _task_for_batches(function: Any, arguments: Mapping[str, Any]) -> RemoteFunction:
+    given = {name: arguments[name] for name in options.OF_MAP if arguments[name] is not None}
     if isinstance(function, RemoteFunction):
         function, given = function._code.target, {**function._given, **given}
     if not callable(function):

@@ -10,6 +10,7 @@ import sys
 import tempfile
 import threading
 import warnings
+from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -24,9 +25,11 @@ from mobula._remote.settings import ProgramSettings, variables
 from mobula._settings.folder import is_local
 from mobula._settings.variables import refuse_misspelt
 from mobula._snapshot.reader import PYTHON
+from mobula.job_config import JobConfig
 
 _OF_EMBEDDED = ("num_cpus", "num_gpus", "resources", "object_store_memory", "_memory")
 _OF_JVM = ("logging_level", "include_dashboard", "dashboard_port")
+_KNOWN = ("namespace", "runtime_env", "local_mode", *_OF_EMBEDDED, *_OF_JVM)
 _WITHOUT_EFFECT = (
     "logging_format",
     "logging_config",
@@ -72,14 +75,29 @@ def current() -> Connection:
 
 
 def init(
-    address: str | None = None, *, ignore_reinit_error: bool = False, log_to_driver: bool = True, **given: Any
+    address: str | None = None,
+    *,
+    namespace: str | None = None,
+    runtime_env: Mapping[str, Any] | None = None,
+    num_cpus: float | None = None,
+    num_gpus: float | None = None,
+    resources: Mapping[str, float] | None = None,
+    object_store_memory: float | None = None,
+    include_dashboard: bool | None = None,
+    dashboard_port: int | None = None,
+    log_to_driver: bool = True,
+    logging_level: int | str | None = None,
+    ignore_reinit_error: bool = False,
+    local_mode: bool | None = None,
+    job_config: JobConfig | None = None,
+    **of_ray: object,
 ) -> "_Session":
     """Connects this program to a cluster. If there is none, it starts an embedded node that ends with the program.
 
     The address is `host:port`, `local` for an embedded node, or `auto` to insist on a cluster. Its default is
-    `MOBULA_ADDRESS`, or else the cluster that runs from the Mobula folder. The options include `namespace` and
-    `runtime_env`, and for an embedded node `num_cpus`, `num_gpus`, `resources` and `object_store_memory`. As a context
-    manager, the result calls `shutdown`. Its item `"address"` is the cluster's address, or `"local"`.
+    `MOBULA_ADDRESS`, or else the cluster that runs from the Mobula folder. `num_cpus`, `num_gpus`, `resources`
+    and `object_store_memory` are for an embedded node. As a context manager, the result calls `shutdown`. Its
+    item `"address"` is the cluster's address, or `"local"`.
 
     `log_to_driver=False` hides the output of Python workers, and Mobula's warnings. With `include_dashboard=True` or a
     `dashboard_port`, an embedded node serves the dashboard. `object_store_memory` is 30 % of the memory by default.
@@ -91,8 +109,10 @@ def init(
     - `local_mode=True` runs embedded. Tasks still have processes of their own.
     - `job_config` is a `mobula.job_config.JobConfig` with `ray_namespace`, `runtime_env`, `code_search_path` or
       `default_actor_lifetime`.
+    - Those that only set up Ray's own processes, such as `dashboard_host`, are left out with a warning.
     """
-    given = _checked(given)
+    named = {name: value for name, value in locals().items() if name in _KNOWN and value is not None}
+    given = _checked(named | of_ray, job_config)
     if given.pop("local_mode", False):
         address = "local"
     with _lock:
@@ -121,13 +141,12 @@ def selection() -> Selection | None:
     return _selection if _cluster else None
 
 
-def _checked(given: dict[str, Any]) -> dict[str, Any]:
-    if config := given.pop("job_config", None):
+def _checked(given: dict[str, Any], config: JobConfig | None) -> dict[str, Any]:
+    if config:
         given = config._added_to(given)
     given.pop("configure_logging", None)  # Mobula never configures the program's logging
     idle = [name for name in _WITHOUT_EFFECT if given.pop(name, None) is not None]
-    known = "namespace", "runtime_env", "local_mode", *_OF_EMBEDDED, *_OF_JVM
-    given = options.checked(given, known, "init()", ("env_vars", "working_dir"))
+    given = options.checked(given, _KNOWN, "init()", ("env_vars", "working_dir"))
     if idle:
         warnings.warn(
             f"Mobula does not need these options of init(), and leaves them out: {', '.join(idle)}", stacklevel=3

@@ -184,7 +184,7 @@ final class RankWorker implements Worker {
                 && iteration > 0
                 && iteration == assignment.from().step())
             LOG.warn(
-                    "Training run {} continues after step {}, but its loop has not read the checkpoint, so its results may be wrong. Start at worker.iteration() with worker.checkpoint(…), or report without a checkpoint",
+                    "Training run {} continues after step {}, but its loop has not read the checkpoint, so its results may be wrong. Start at the worker's iteration with its checkpoint, or report without a checkpoint",
                     layout().run(),
                     iteration);
         long nowNanos = System.nanoTime();

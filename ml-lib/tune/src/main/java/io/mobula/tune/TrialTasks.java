@@ -159,6 +159,9 @@ final class TrialTasks<C, M> {
             return "out of memory: " + memory.getMessage();
         if (error instanceof TaskFailedException && error.getCause() != null)
             return error.getCause().toString();
+        // The runtime's advice is for users' own tasks. A sweep repeats its lost trials by itself.
+        if (error instanceof TaskLostException lost)
+            return String.valueOf(lost.getMessage()).replaceFirst("; it may have run, .* allow retries", "");
         return error instanceof MobulaException known ? known.getMessage() : error.toString();
     }
 }

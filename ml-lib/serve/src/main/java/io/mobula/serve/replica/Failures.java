@@ -2,6 +2,7 @@ package io.mobula.serve.replica;
 
 import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.ErrorTrace;
 import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
@@ -66,7 +67,10 @@ public final class Failures {
      */
     public static Answer logged(int status, String summary, String route, Throwable e) {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-        log(route, id, Stacks.trim(PrintableError.of(e)));
+        Throwable shown = Stacks.trim(PrintableError.of(e));
+        if (shown instanceof ErrorTrace.Foreign)
+            shown.setStackTrace(new StackTraceElement[0]); // it has its own traceback
+        log(route, id, shown);
         return Answer.error(status, summary + " (error id " + id + logHint() + ")")
                 .with(ERROR_ID, id);
     }

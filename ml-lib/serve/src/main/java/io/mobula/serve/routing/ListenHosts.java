@@ -106,7 +106,7 @@ public final class ListenHosts {
         Optional<Cluster.Node> here = nodes.stream().filter(ListenHosts::isHere).findFirst();
         if (here.isPresent()) return anywhere.preferNode(here.get().name());
         LOG.warn(
-                "The listener uses the loopback address of a node, so this machine reaches it only through an SSH tunnel. For other clients, give it the host Serve.NODE_HOST or 0.0.0.0.");
+                "The listener uses the loopback address of a node, so this machine reaches it only through an SSH tunnel. For other clients, give it the host \"node.host\" or \"0.0.0.0\".");
         return anywhere;
     }
 }
