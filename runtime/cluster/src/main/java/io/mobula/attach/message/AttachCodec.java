@@ -2,6 +2,7 @@ package io.mobula.attach.message;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.attach.proto.Amounts;
 import io.mobula.attach.proto.ClassVersionProto;
 import io.mobula.attach.proto.ProgressProto;
 import io.mobula.attach.proto.ToDriverProto;
@@ -68,17 +69,14 @@ public final class AttachCodec {
             case ToNode.Stop _ -> proto.setStop(true);
             case ToNode.Operate(var operation) -> proto.setOperate(OperationCodec.encode(operation));
             case ToNode.Memory(int top) -> proto.setMemory(top);
-            case ToNode.Submitted(var ask) -> proto.setSubmitted(SubmitCodec.encode(ask));
-            case ToNode.Watch(var ask) -> proto.setWatch(WatchCodec.encode(ask));
+            case ToNode.Submitted ask -> ReportCodec.encode(ask, proto.getSubmittedBuilder());
+            case ToNode.Watch ask -> ReportCodec.encode(ask, proto.getWatchBuilder());
             case ToNode.Listen(var how) -> proto.setListen(RelayCodec.encode(how));
-            case ToNode.PendingListed(long question, var tasks) ->
-                proto.setPendingListed(ToNodeProto.PendingListed.newBuilder()
-                        .setQuestion(question)
-                        .setTasks(WatchCodec.tasks(tasks)));
+            case ToNode.PendingListed listed -> ReportCodec.encode(listed, proto.getPendingListedBuilder());
             case ToNode.Report(var report) -> proto.setReport(JobReportCodec.encode(report));
             case ToNode.TellPrinted _ -> proto.setTellPrinted(true);
-            case ToNode.Queued(var tasks) -> proto.setQueued(StatusCodec.encode(tasks));
-            case ToNode.BrokenPairs(var pairs) -> proto.setBrokenPairs(StatusCodec.encode(pairs));
+            case ToNode.Queued(var tasks) -> proto.setQueued(JobReportCodec.encode(tasks));
+            case ToNode.BrokenPairs pairs -> ReportCodec.encode(pairs, proto.getBrokenPairsBuilder());
             case ToNode.CallDriver call -> proto.setCallDriver(RelayCodec.encode(call));
             case ToNode.Lines lines -> proto.setLines(RelayCodec.encode(lines));
             case ToNode.SendPrinted(var driver) -> proto.setSendPrinted(CommonProtos.process(driver));
@@ -97,10 +95,8 @@ public final class AttachCodec {
                 case ENLIST -> enlist(proto.getEnlist());
                 case FIND_HOME -> new ToNode.FindHome(CommonProtos.process(proto.getFindHome()));
                 case FIND_JOB -> new ToNode.FindJob(CommonProtos.process(proto.getFindJob()));
-                case BORROW ->
-                    new ToNode.Borrow(CommonProtos.demand(proto.getBorrow().getAmountsList()));
-                case GIVE_BACK ->
-                    new ToNode.GiveBack(CommonProtos.demand(proto.getGiveBack().getAmountsList()));
+                case BORROW -> new ToNode.Borrow(demand(proto.getBorrow()));
+                case GIVE_BACK -> new ToNode.GiveBack(demand(proto.getGiveBack()));
                 case REPLACE -> new ToNode.Replace(proto.getReplace());
                 case CONFIRM -> new ToNode.Confirm(proto.getConfirm());
                 case PING -> new ToNode.Ping();
@@ -120,18 +116,15 @@ public final class AttachCodec {
                 case CHECK_PASS -> AccessCodec.decode(proto.getCheckPass());
                 case STOP -> new ToNode.Stop();
                 case MEMORY -> new ToNode.Memory(Math.clamp(proto.getMemory(), 0, MemoryReports.MAX_OBJECTS));
-                case SUBMITTED -> new ToNode.Submitted(SubmitCodec.ask(proto.getSubmitted()));
+                case SUBMITTED -> ReportCodec.submitted(proto.getSubmitted());
                 case OPERATE -> new ToNode.Operate(OperationCodec.decode(proto.getOperate()));
-                case WATCH -> new ToNode.Watch(WatchCodec.ask(proto.getWatch()));
+                case WATCH -> ReportCodec.watch(proto.getWatch());
                 case LISTEN -> new ToNode.Listen(RelayCodec.decode(proto.getListen()));
-                case PENDING_LISTED ->
-                    new ToNode.PendingListed(
-                            proto.getPendingListed().getQuestion(),
-                            WatchCodec.tasks(proto.getPendingListed().getTasks()));
-                case REPORT -> new ToNode.Report(WatchCodec.report(proto.getReport()));
+                case PENDING_LISTED -> ReportCodec.decode(proto.getPendingListed(), ToNode.PendingListed.class);
+                case REPORT -> ReportCodec.decode(proto.getReport(), ToNode.Report.class);
                 case TELL_PRINTED -> new ToNode.TellPrinted();
-                case QUEUED -> new ToNode.Queued(StatusCodec.decode(proto.getQueued()));
-                case BROKEN_PAIRS -> new ToNode.BrokenPairs(StatusCodec.decode(proto.getBrokenPairs()));
+                case QUEUED -> ReportCodec.decode(proto.getQueued(), ToNode.Queued.class);
+                case BROKEN_PAIRS -> ReportCodec.decode(proto.getBrokenPairs(), ToNode.BrokenPairs.class);
                 case CALL_DRIVER -> RelayCodec.decode(proto.getCallDriver());
                 case LINES -> RelayCodec.decode(proto.getLines());
                 case SEND_PRINTED -> new ToNode.SendPrinted(CommonProtos.process(proto.getSendPrinted()));
@@ -144,10 +137,12 @@ public final class AttachCodec {
         }
     }
 
-    private static io.mobula.attach.proto.Amounts amounts(Demand units) {
-        return io.mobula.attach.proto.Amounts.newBuilder()
-                .addAllAmounts(CommonProtos.amounts(units))
-                .build();
+    static Amounts amounts(Demand units) {
+        return Amounts.newBuilder().addAllAmounts(CommonProtos.amounts(units)).build();
+    }
+
+    static Demand demand(Amounts proto) {
+        return CommonProtos.demand(proto.getAmountsList());
     }
 
     private static ToNode.Enlist enlist(ToNodeProto.Enlist proto) {
@@ -189,7 +184,7 @@ public final class AttachCodec {
                 proto.getOffersFiles());
     }
 
-    static List<CodePartProto> code(Manifest code) {
+    private static List<CodePartProto> code(Manifest code) {
         return code.entries().stream()
                 .map(entry -> CodePartProto.newBuilder()
                         .setName(entry.name())
@@ -199,7 +194,7 @@ public final class AttachCodec {
                 .toList();
     }
 
-    static Manifest code(List<CodePartProto> parts) {
+    private static Manifest code(List<CodePartProto> parts) {
         return new Manifest(parts.stream()
                 .map(part -> new Manifest.Entry(part.getName(), part.getSha256(), part.getSizeBytes()))
                 .toList());
@@ -251,23 +246,20 @@ public final class AttachCodec {
             case ToDriver.Done _ -> proto.setDone(true);
             case ToDriver.Replied replied -> proto.setReplied(DirectoryCodec.encode(replied.reply()));
             case ToDriver.Listed listed -> proto.setListing(ListingCodec.encode(listed.listing()));
-            case ToDriver.Status status -> proto.setStatus(StatusCodec.encode(status));
+            case ToDriver.Status status -> ReportCodec.encode(status, proto.getStatusBuilder());
             case ToDriver.Failed failed ->
                 proto.setFailed(
                         ToDriverProto.Failed.newBuilder().setCode(failed.code()).setText(failed.text()));
             case ToDriver.Update(var changes) -> proto.setUpdate(UpdateCodec.encode(changes));
             case ToDriver.Ping _ -> proto.setPing(true);
             case ToDriver.Listens(var how) -> proto.setListens(RelayCodec.encode(how));
-            case ToDriver.ListPending(long question, var ask) ->
-                proto.setListPending(ToDriverProto.ListPending.newBuilder()
-                        .setQuestion(question)
-                        .setAsk(WatchCodec.tasks(ask)));
+            case ToDriver.ListPending ask -> ReportCodec.encode(ask, proto.getListPendingBuilder());
             case ToDriver.NotHome _ -> proto.setNotHome(true);
             case ToDriver.Dial dial -> proto.setDial(RelayCodec.encode(dial));
             case ToDriver.Operated(var answer) -> proto.setOperated(OperationCodec.encode(answer));
-            case ToDriver.Memory memory -> proto.setMemory(WatchCodec.memory(memory));
-            case ToDriver.Submitted(var answer) -> proto.setSubmitted(SubmitCodec.encode(answer));
-            case ToDriver.Watched(var answer) -> proto.setWatched(WatchCodec.encode(answer));
+            case ToDriver.Memory memory -> ReportCodec.encode(memory, proto.getMemoryBuilder());
+            case ToDriver.Submitted answer -> ReportCodec.encode(answer, proto.getSubmittedBuilder());
+            case ToDriver.Watched answer -> ReportCodec.encode(answer, proto.getWatchedBuilder());
             case ToDriver.Printed printed -> proto.setPrinted(RelayCodec.encode(printed));
         }
         return proto.build().toByteArray();
@@ -286,32 +278,26 @@ public final class AttachCodec {
                     new ToDriver.FoundHome(
                             UpdateCodec.processes(proto.getFoundHome()).stream().findFirst());
                 case FOUND_JOB -> new ToDriver.FoundJob(RecordCodec.job(proto.getFoundJob()));
-                case LENT ->
-                    new ToDriver.Lent(CommonProtos.demand(proto.getLent().getAmountsList()));
-                case WANTED_BACK ->
-                    new ToDriver.WantedBack(
-                            CommonProtos.demand(proto.getWantedBack().getAmountsList()));
+                case LENT -> new ToDriver.Lent(demand(proto.getLent()));
+                case WANTED_BACK -> new ToDriver.WantedBack(demand(proto.getWantedBack()));
                 case ALLOWED -> new ToDriver.Allowed(ShareCodec.decode(proto.getAllowed()));
                 case DONE -> new ToDriver.Done();
                 case REPLIED -> new ToDriver.Replied(DirectoryCodec.decode(proto.getReplied()));
                 case LISTING -> new ToDriver.Listed(ListingCodec.decode(proto.getListing()));
-                case STATUS -> StatusCodec.decode(proto.getStatus());
+                case STATUS -> ReportCodec.decode(proto.getStatus(), ToDriver.Status.class);
                 case FAILED ->
                     new ToDriver.Failed(
                             proto.getFailed().getCode(), proto.getFailed().getText());
                 case UPDATE -> new ToDriver.Update(UpdateCodec.decode(proto.getUpdate()));
                 case PING -> new ToDriver.Ping();
                 case LISTENS -> new ToDriver.Listens(RelayCodec.decode(proto.getListens()));
-                case LIST_PENDING ->
-                    new ToDriver.ListPending(
-                            proto.getListPending().getQuestion(),
-                            WatchCodec.tasks(proto.getListPending().getAsk()));
+                case LIST_PENDING -> ReportCodec.decode(proto.getListPending(), ToDriver.ListPending.class);
                 case NOT_HOME -> new ToDriver.NotHome();
                 case DIAL -> RelayCodec.decode(proto.getDial());
-                case MEMORY -> WatchCodec.memory(proto.getMemory());
-                case SUBMITTED -> new ToDriver.Submitted(SubmitCodec.answer(proto.getSubmitted()));
+                case MEMORY -> ReportCodec.decode(proto.getMemory(), ToDriver.Memory.class);
+                case SUBMITTED -> ReportCodec.decode(proto.getSubmitted(), ToDriver.Submitted.class);
                 case OPERATED -> new ToDriver.Operated(OperationCodec.decode(proto.getOperated()));
-                case WATCHED -> new ToDriver.Watched(WatchCodec.answer(proto.getWatched()));
+                case WATCHED -> ReportCodec.decode(proto.getWatched(), ToDriver.Watched.class);
                 case PRINTED -> RelayCodec.decode(proto.getPrinted());
                 case MESSAGE_NOT_SET -> throw new AttachProtocolException("a message of an unknown kind");
             };

@@ -3,14 +3,25 @@ package io.mobula.attach.message;
 import io.mobula.attach.proto.JobReportProto;
 import io.mobula.attach.proto.LoadSliceProto;
 import io.mobula.attach.proto.TaskBarProto;
+import io.mobula.attach.proto.WaitingTasksProto;
+import io.mobula.core.message.Demand;
 import io.mobula.report.JobReport;
 import io.mobula.report.Load;
 import io.mobula.report.LoadSlice;
 import io.mobula.report.TaskBar;
+import java.util.Map;
 
-/** Writes a report field by field. Each program sends one, and {@link RecordProtos} is slow at its first use. */
+/** Writes a program's reports field by field. Each program sends them, and {@link RecordProtos} is slow at its first use. */
 final class JobReportCodec {
     private JobReportCodec() {}
+
+    static WaitingTasksProto encode(Map<Demand, Integer> tasks) {
+        var proto = WaitingTasksProto.newBuilder();
+        tasks.forEach((demand, count) -> proto.addTasks(WaitingTasksProto.Tasks.newBuilder()
+                .setDemand(AttachCodec.amounts(demand))
+                .setCount(count)));
+        return proto.build();
+    }
 
     static JobReportProto encode(JobReport report) {
         var proto = JobReportProto.newBuilder()

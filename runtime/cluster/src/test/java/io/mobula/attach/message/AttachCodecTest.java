@@ -22,6 +22,9 @@ import io.mobula.core.message.JobShare;
 import io.mobula.core.place.BrokenPair;
 import io.mobula.report.ClusterMemory;
 import io.mobula.report.GpuUse;
+import io.mobula.report.TaskPosition;
+import io.mobula.watch.WatchAnswer;
+import io.mobula.watch.WatchAsk;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -91,6 +94,7 @@ class AttachCodecTest {
                                 ProcessId.node(2, 1),
                                 Optional.of(ProcessId.node(3, 1)),
                                 Optional.of("h:7401")))),
+                new ToNode.PendingListed(4, WatchAnswer.Tasks.silent("driver-7")),
                 new ToNode.Stop())) {
             assertEquals(new AttachCodec.Numbered<>(3, message), AttachCodec.toNode(AttachCodec.encode(3, message)));
         }
@@ -112,9 +116,9 @@ class AttachCodecTest {
                 List.of(new HomeDriver(
                         DRIVER, "job", 77, Instant.ofEpochMilli(88), List.of("3 actors wait"), ProjectName.DEFAULT)),
                 Optional.of(Instant.ofEpochMilli(99)),
-                List.of(),
-                Optional.empty(),
-                Map.of(),
+                List.of(new BrokenPair(DRIVER, NODE, Optional.empty())),
+                Optional.of("https://b:7465"),
+                Map.of(new Demand(List.of(new Demand.Amount("gpu", 10_000))), 2),
                 "0.1.0",
                 true,
                 List.of("The disk is full"),
@@ -141,6 +145,8 @@ class AttachCodecTest {
                         1,
                         Optional.empty(),
                         List.of())),
+                new ToDriver.ListPending(
+                        4, new WatchAsk.Tasks(WatchAsk.Filter.NONE, WatchAsk.Scope.OPEN, TaskPosition.START, 9)),
                 new ToDriver.Ping())) {
             assertEquals(new AttachCodec.Numbered<>(3, message), AttachCodec.toDriver(AttachCodec.encode(3, message)));
         }

@@ -87,23 +87,23 @@ class SubmitCodecTest {
 
     @ParameterizedTest
     @MethodSource("asks")
-    void everyQuestionIsReadAsItWasWritten(SubmitAsk ask) {
-        assertEquals(ask, SubmitCodec.ask(SubmitCodec.encode(ask)));
+    void everyQuestionIsReadAsItWasWritten(SubmitAsk ask) throws Exception {
+        var message = new ToNode.Submitted(ask);
+        assertEquals(message, AttachCodec.toNode(AttachCodec.encode(1, message)).message());
     }
 
     @ParameterizedTest
     @MethodSource("jobs")
-    void everyJobIsReadAsItWasWritten(Listed job) {
+    void everyJobIsReadAsItWasWritten(Listed job) throws Exception {
         var answer = new SubmitAnswer.Jobs(List.of(job));
-        assertEquals(answer, SubmitCodec.answer(SubmitCodec.encode(answer)));
+        assertEquals(answer, sent(answer));
     }
 
     @Test
-    void outputAndMissingHashesAreReadAsTheyWereWritten() {
+    void outputAndMissingHashesAreReadAsTheyWereWritten() throws Exception {
         var missing = new SubmitAnswer.Missing(List.of("ab", "cd"));
-        assertEquals(missing, SubmitCodec.answer(SubmitCodec.encode(missing)));
-        SubmitAnswer read = SubmitCodec.answer(
-                SubmitCodec.encode(new SubmitAnswer.Output(new Chunk(5, new byte[] {0, -1, 10}, true))));
+        assertEquals(missing, sent(missing));
+        SubmitAnswer read = sent(new SubmitAnswer.Output(new Chunk(5, new byte[] {0, -1, 10}, true)));
         Chunk chunk = ((SubmitAnswer.Output) read).chunk();
         assertEquals(5, chunk.start());
         assertArrayEquals(new byte[] {0, -1, 10}, chunk.bytes());
@@ -118,7 +118,24 @@ class SubmitCodecTest {
 
     @Test
     void unknownMessagesAreRefused() {
-        assertThrows(IllegalArgumentException.class, () -> SubmitCodec.ask(SubmitAskProto.getDefaultInstance()));
-        assertThrows(IllegalArgumentException.class, () -> SubmitCodec.answer(SubmitAnswerProto.getDefaultInstance()));
+        assertThrows(IllegalArgumentException.class, () -> ReportCodec.submitted(SubmitAskProto.getDefaultInstance()));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> ReportCodec.decode(SubmitAnswerProto.getDefaultInstance(), ToDriver.Submitted.class));
+    }
+
+    @Test
+    void aNegativePositionInTheOutputIsRefused() {
+        var read = new SubmitAsk.Read(
+                new SubmitAsk.Source.Bodies("job-1"),
+                new SubmitAsk.From.Offset(-1),
+                new SubmitAsk.Reading(1, Duration.ZERO, SubmitAsk.Pace.FREE));
+        byte[] bytes = AttachCodec.encode(1, new ToNode.Submitted(read));
+        assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(bytes));
+    }
+
+    private static SubmitAnswer sent(SubmitAnswer answer) throws AttachProtocolException {
+        byte[] bytes = AttachCodec.encode(1, new ToDriver.Submitted(answer));
+        return ((ToDriver.Submitted) AttachCodec.toDriver(bytes).message()).answer();
     }
 }

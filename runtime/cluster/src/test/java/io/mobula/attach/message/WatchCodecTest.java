@@ -56,6 +56,8 @@ class WatchCodecTest {
                 new WatchAsk.Usage(),
                 new WatchAsk.Stacks(),
                 new WatchAsk.Profile(Duration.ofSeconds(5)),
+                new WatchAsk.AddChange("deploy 1", "deployed"),
+                new WatchAsk.Job("driver-7", 3),
                 new WatchAsk.Clock());
     }
 
@@ -96,7 +98,7 @@ class WatchCodecTest {
                 Map.of(ProcessId.driver(7), new Demand(List.of(new Demand.Amount("cpu", 30_000)))),
                 Set.of(new ActorId(-1, 2)),
                 Set.of(new GroupId(3, -4)),
-                Map.of());
+                Map.of(ProcessId.driver(8), "its quota"));
         return List.of(
                 new WatchAnswer.Tasks(
                         List.of(
@@ -197,10 +199,18 @@ class WatchCodecTest {
     }
 
     @Test
-    void aStateOfALaterReleaseIsRefused() {
-        var later = WatchAskProto.newBuilder()
+    void aQuestionCannotAskForAnAnswerOfAnySize() throws Exception {
+        byte[] bytes = AttachCodec.encode(1, new ToNode.Watch(new WatchAsk.Objects(Integer.MAX_VALUE)));
+        assertEquals(
+                new ToNode.Watch(new WatchAsk.Objects(WatchAsk.MOST_SPANS)),
+                AttachCodec.toNode(bytes).message());
+    }
+
+    @Test
+    void anUnknownStateIsRefused() {
+        var unknown = WatchAskProto.newBuilder()
                 .setTasks(WatchAskProto.Tasks.newBuilder().setState(99))
                 .build();
-        assertThrows(IllegalArgumentException.class, () -> WatchCodec.ask(later));
+        assertThrows(IllegalArgumentException.class, () -> ReportCodec.watch(unknown));
     }
 }
