@@ -37,13 +37,12 @@ def bound(wanted, text):
     def put(body: wanted):
         pass
 
-    given = {"path": {}, "body": [["body", None, "application/json"]]}
-    return Binding("put", put, "BODY", []).arguments(given, iter([text.encode()]))["body"]
+    return Binding("put", put, "BODY", [])._converter.convert(json.loads(text))
 
 
 def test_an_answer_can_be_sent_back_as_a_body():
     order = Order(1, [Order(2)], {"a": 1.5}, day=datetime.date(2020, 1, 2))
-    assert bound(list[Order], write_result([order])[1].decode()) == [order]
+    assert bound(list[Order], write_result([order])["json"].decode()) == [order]
     assert bound(Order, '{"count": 1}') == Order(1)
     assert bound(Order | None, "null") is None
 
@@ -116,7 +115,7 @@ def test_a_pydantic_model_is_read_written_and_described():
 
     tree = bound(Tree, '{"Day": "2020-01-02"}')
     assert tree.day == datetime.date(2020, 1, 2)
-    assert write_result(tree)[1] == b'{"Day":"2020-01-02","children":[]}'
+    assert write_result(tree)["json"] == b'{"Day":"2020-01-02","children":[]}'
     with pytest.raises(BadInput, match=re.escape('Field "[0].Day" does not fit')):
         bound(list[Tree], "[{}]")
     schema = route_schema(bound, "SINGLE", None, Tree)["body"]["application/json"]

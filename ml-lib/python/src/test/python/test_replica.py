@@ -20,7 +20,6 @@ from mobula._worker.replica import Replica
 EVENTS = queue.SimpleQueue()
 """What the methods of the shop have done."""
 
-POSTED = {"path": {}, "body": [["body", None, "application/json"]]}
 ROUTES = [
     *([name, "POST", "SINGLE"] for name in ("price", "echo", "fail", "fail_later", "hang", "block")),
     *([name, "POST", "SINGLE"] for name in ("refill", "refill_later", "block_later", "user")),
@@ -135,6 +134,16 @@ class Checked:
         EVENTS.put("closed")
 
 
+def posted(data):
+    return {"path": {}, "body": [{"type": "application/json", "data": data}]}
+
+
+def texts(results):
+    """The values of the results' fields, after the word JSON for such a result."""
+    values = [value for each in results for value in (["JSON", each["json"]] if "json" in each else each.values())]
+    return [value.decode() if isinstance(value, bytes) else value for value in values]
+
+
 class Client:
     """Makes one request at a time."""
 
@@ -146,14 +155,14 @@ class Client:
         self._call = self._java.start(method, *arguments, is_concurrent=True)
         return self
 
-    def send(self, style, name, inputs, *contents):
-        return self.call(".request", None, json.dumps([style, name, inputs]).encode(), *contents)
+    def send(self, route, *requests):
+        return self.call(".request", None, route, list(requests))
 
     def post(self, name, body, style="SINGLE"):
-        return self.send(style, name, [f"POST /{style}/{name}", POSTED], json.dumps(body).encode())
+        return self.send(f"POST /{style}/{name}", posted(json.dumps(body).encode()))
 
     def stream(self, name, query):
-        return self.send("STREAM", name, [f"GET /STREAM/{name}", {"path": {}, "query": query}])
+        return self.send(f"GET /STREAM/{name}", {"path": {}, "query": query})
 
     def answer(self):
         try:
@@ -162,8 +171,9 @@ class Client:
             return ["FAILED", " ".join(failure.types), str(failure), failure.traceback]
         if isinstance(event, Question):
             self._element = event
-            return ["MORE", *map(bytes.decode, event.values)]
-        return ["REFUSED", event] if isinstance(event, str) else ["DONE", *map(bytes.decode, event or [])]
+            return ["MORE", *texts(event.values)]
+        reply = event or {"results": []}
+        return ["REFUSED", reply["refusal"]] if "refusal" in reply else ["DONE", *texts(reply["results"])]
 
     def next(self):
         self._java.reply(self._element, True)
@@ -208,10 +218,11 @@ def connect(java):
 
 def test_java_learns_the_body_of_each_route():
     replica = replica_of(Shop, [["price", "POST", "SINGLE"], ["prices", "POST", "BATCH"], ["count", "GET", "STREAM"]])
-    assert replica.bodies() == {
-        "POST /SINGLE/price": "QUERY BODY JSON",
-        "POST /BATCH/prices": "QUERY BODY BYTES",
-        "GET /STREAM/count": "QUERY",
+    common = {"request": False, "query": True, "isBodyOptional": False}
+    assert replica.parts() == {
+        "POST /SINGLE/price": common | {"body": "JSON"},
+        "POST /BATCH/prices": common | {"body": "BYTES"},
+        "GET /STREAM/count": common | {"body": None},
     }
     assert not replica.has_health_check()
 
@@ -233,19 +244,29 @@ def test_a_method_that_does_not_fit_its_route_fails_the_deploy(route, message):
 def test_the_object_gets_its_model_its_arguments_and_its_files(connect):
     connection = connect()
     assert connection.post("price", 5).answer() == ["DONE", "JSON", "15"]
-    assert connection.send("CALL", "facts", ["notes"]).answer() == ["DONE", "JSON", '[["/model"],"/copy"]']
-    assert """no file "other". Its files: ['notes']""" in connection.send("CALL", "facts", ["other"]).answer()[2]
+    assert connection.call(".call_with_json", None, "facts", b'["notes"]').answer() == [
+        "DONE",
+        "JSON",
+        '[["/model"],"/copy"]',
+    ]
+    failure = connection.call(".call_with_json", None, "facts", b'["other"]').answer()
+    assert """no file "other". Its files: ['notes']""" in failure[2]
 
 
 def test_a_batch_has_one_answer_for_each_input_in_their_order(connect):
-    answer = connect().send("BATCH", "prices", ["POST /BATCH/prices", POSTED, POSTED], b"a", b"b").answer()
+    answer = connect().send("POST /BATCH/prices", posted(b"a"), posted(b"b")).answer()
     assert answer == ["DONE", "text/plain", "aaa", "text/plain", "bbb"]
 
 
 def test_a_request_that_does_not_fit_is_left_out_of_its_batch(connect):
-    requests = ["POST /BATCH/prices", POSTED | {"query": {"bodies": "1"}}, POSTED]
-    _, head, _, *others = connect().send("BATCH", "prices", requests, b"a", b"b").answer()
-    assert (json.loads(head)["status"], others) == (400, ["text/plain", "bbb"])
+    requests = [posted(b"a") | {"query": {"bodies": "1"}}, posted(b"b")]
+    _, status, _, _, *others = connect().send("POST /BATCH/prices", *requests).answer()
+    assert (status, others) == (400, ["text/plain", "bbb"])
+
+
+def test_malformed_json_is_left_out_of_its_batch(connect):
+    answer = connect().send("POST /BATCH/users", posted(b"null"), posted(b'"a"')).answer()
+    assert answer == ["DONE", "The body is null", "JSON", '{"name":"a"}']
 
 
 @pytest.mark.parametrize(
@@ -309,7 +330,7 @@ def test_a_stream_computes_no_element_for_a_client_that_has_left(connect, name):
 
 def test_an_async_method_is_cancelled_when_its_client_leaves_a_replica_for_several_requests(java):
     java.call("mobula._worker.replica:Replica", *settings_of(Shop, ROUTES, max_ongoing=2), form="keep")
-    connection = Client(java).post("hang", None)
+    connection = Client(java).post("hang", 0)
     assert events(1) == ["began"]
     connection.close()
     assert events(1) == ["ended"]
@@ -319,7 +340,7 @@ def test_an_async_method_is_cancelled_when_its_client_leaves_a_replica_for_sever
 def test_each_style_of_route_answers_only_the_declared_fields(connect):
     user = ["JSON", '{"name":"a"}']
     assert connect().post("user", "a").answer() == ["DONE", *user]
-    assert connect().send("BATCH", "users", ["POST /BATCH/users", POSTED], b'"a"').answer() == ["DONE", *user]
+    assert connect().post("users", "a", "BATCH").answer() == ["DONE", *user]
     for name in "users", "users_later":
         connection = connect().post(name, ["a"], "STREAM")
         assert [connection.answer(), connection.next()] == [["MORE", *user], ["DONE"]]
@@ -327,7 +348,7 @@ def test_each_style_of_route_answers_only_the_declared_fields(connect):
 
 @pytest.mark.parametrize("name", ["block", "block_later"])
 def test_a_method_keeps_its_slot_after_its_client_has_left(connect, name):
-    first = connect().post(name, None)
+    first = connect().post(name, 0)
     assert events(1) == ["began"]
     first.close()
     connect().post("price", 1).close()

@@ -75,16 +75,17 @@ def answer(wanted, result, style="SINGLE"):
     def find() -> wanted:
         pass
 
-    return json.loads(AnswerWriter("find", find, style).write(result)[1])
+    written = AnswerWriter("find", find, style).write(result)
+    return json.loads(written["body" if "status" in written else "json"])
 
 
 def queried(parameters, **query):
-    return Binding("find", method(parameters), "QUERY", []).arguments({"path": {}, "query": query}, iter([]))
+    return Binding("find", method(parameters), "QUERY", []).arguments({"path": {}, "query": query})
 
 
 def posted(parameters, body, *, batched=False):
     binding = Binding("put", method(parameters), "BODY", [], batched=batched)
-    arguments = binding.arguments({"path": {}, "body": [["body", None, ""]]}, iter([json.dumps(body).encode()]))
+    arguments = binding.arguments({"path": {}, "body": [{"type": "", "data": json.dumps(body).encode()}]})
     return binding.batch([arguments]) if batched else arguments
 
 

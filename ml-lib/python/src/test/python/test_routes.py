@@ -1,7 +1,9 @@
 """Requests as arguments and results as answers, as docs/serve-http.md describes them."""
 
 import dataclasses
+import enum
 import functools
+import http
 import json
 from typing import Optional
 from urllib.parse import parse_qs
@@ -13,6 +15,7 @@ import pytest
 import mobula
 from mobula import BadInput, Form, Media
 from mobula._worker.bindings import Binding
+from mobula._worker.json_bodies import MalformedJson, parse_json
 from mobula._worker.routes import Query, read_body, write_result
 
 
@@ -50,7 +53,7 @@ def test_the_annotation_chooses_the_body(parameters, batched, kind):
     plain = method(parameters)
     decorated = functools.wraps(plain)(lambda *_: None)
     for one in (plain, decorated):
-        assert Binding("predict", one, "BODY", [], batched=batched).parts().endswith(f"BODY {kind}")
+        assert Binding("predict", one, "BODY", [], batched=batched).parts()["body"] == kind
 
 
 @pytest.mark.parametrize("parameters", ["", "bodies, top: int", "bodies, id=0", "bodies, whole: mobula.WebRequest"])
@@ -100,7 +103,12 @@ def test_a_parameter_that_no_query_can_fill_fails_the_deploy(parameters):
 
 def test_a_form_gives_its_fields_by_name():
     heads = [["tag", None, "text/plain"], ["photo", "a.png", "image/png"], ["tag", None, ""], ["note", None, ""]]
-    form = read_body("FORM", heads, iter([b"a", b"\x89PNG", b"b", "é".encode()]))
+    contents = [b"a", b"\x89PNG", b"b", "é".encode()]
+    parts = [
+        {"name": name, "fileName": file_name, "type": media_type, "data": data}
+        for (name, file_name, media_type), data in zip(heads, contents, strict=True)
+    ]
+    form = read_body("FORM", parts)
 
     assert (form.text("note"), form.file("photo")) == ("é", Media("image/png", b"\x89PNG"))
     assert [part.content.data for part in form.all("tag")] == [b"a", b"b"]
@@ -120,20 +128,19 @@ def test_a_form_gives_its_fields_by_name():
     ],
 )
 def test_an_answer_is_json_in_utf_8(result, expected):
-    kind, content = write_result(result)
-    assert (kind, json.loads(content.decode())) == (b"JSON", expected)
+    assert json.loads(write_result(result)["json"].decode()) == expected
 
 
 @pytest.mark.parametrize(
     ("result", "kind"),
     [
-        (b"\0\xff", b"application/octet-stream"),
-        (bytearray(b"\0\xff"), b"application/octet-stream"),
-        (Media("image/png", np.uint8([0, 255])), b"image/png"),
+        (b"\0\xff", "application/octet-stream"),
+        (bytearray(b"\0\xff"), "application/octet-stream"),
+        (Media("image/png", np.uint8([0, 255])), "image/png"),
     ],
 )
 def test_bytes_are_sent_unchanged(result, kind):
-    assert write_result(result) == [kind, b"\0\xff"]
+    assert write_result(result) == {"mediaType": kind, "body": b"\0\xff"}
 
 
 @pytest.mark.parametrize(
@@ -155,7 +162,7 @@ def test_an_answer_that_json_lacks_is_refused(result, message):
     ],
 )
 def test_times_are_answered_as_texts(result, expected):
-    assert write_result(result) == [b"JSON", expected]
+    assert write_result(result) == {"json": expected}
 
 
 def test_a_duration_is_no_bare_number():
@@ -164,8 +171,8 @@ def test_a_duration_is_no_bare_number():
 
 
 def posted(parameters, query, body=b"[2]"):
-    given = {"path": {"id": "1"}, "query": query} | ({"body": [["body", None, ""]]} if body else {})
-    return Binding("act", method(parameters), "BODY", ["id"]).arguments(given, iter([body]))
+    given = {"path": {"id": "1"}, "query": query} | ({"body": [{"type": "", "data": body}]} if body else {})
+    return Binding("act", method(parameters), "BODY", ["id"]).arguments(given)
 
 
 @pytest.mark.parametrize("force", ["force: bool", "force=False", "force: bool | None = None"])
@@ -183,9 +190,9 @@ def test_the_query_may_not_name_the_body():
 
 def test_a_series_keeps_its_labels():
     scores = pd.Series({"cat": 0.2, "dog": 0.8}).sort_values(ascending=False)
-    assert write_result({"scores": scores})[1] == b'{"scores":{"dog":0.8,"cat":0.2}}'
-    assert write_result(pd.Series([5, 3]).sort_values())[1] == b'{"1":3,"0":5}'
-    assert write_result(pd.Series([1], pd.to_datetime(["2026-01-02"])))[1] == b'{"2026-01-02T00:00:00":1}'
+    assert write_result({"scores": scores})["json"] == b'{"scores":{"dog":0.8,"cat":0.2}}'
+    assert write_result(pd.Series([5, 3]).sort_values())["json"] == b'{"1":3,"0":5}'
+    assert write_result(pd.Series([1], pd.to_datetime(["2026-01-02"])))["json"] == b'{"2026-01-02T00:00:00":1}'
     for labels in (["a", "a"], pd.MultiIndex.from_tuples([(1, 2), (1, 3)])):
         with pytest.raises(TypeError, match="a Series whose labels repeat"):
             write_result(pd.Series([1, 2], labels))
@@ -193,8 +200,8 @@ def test_a_series_keeps_its_labels():
 
 def test_the_charset_of_an_answer_is_that_of_its_bytes():
     def sent(body, media_type):
-        head, content = write_result(mobula.WebResponse(200, body, headers={"content-Type": media_type}))
-        return json.loads(head)["headers"][0][1], content
+        written = write_result(mobula.WebResponse(200, body, headers={"content-Type": media_type}))
+        return written["headers"][0][1], written["body"]
 
     assert sent("é", "text/plain") == ("text/plain; charset=utf-8", b"\xc3\xa9")
     for kept in ('text/csv; charset="UTF-8"', "application/xml"):
@@ -209,7 +216,7 @@ def test_the_charset_of_an_answer_is_that_of_its_bytes():
 @pytest.mark.parametrize("key", [1, -1.5e-30, 1e30, True, False, None])
 def test_two_keys_with_one_text_are_refused(key):
     text = json.dumps(key)
-    assert json.loads(write_result([{key: 1}, {text: 2}])[1]) == [{text: 1}, {text: 2}]
+    assert json.loads(write_result([{key: 1}, {text: 2}])["json"]) == [{text: 1}, {text: 2}]
     with pytest.raises(TypeError, match="two keys of a dict"):
         write_result([Score("a", {key: 1, text: 2})])
 
@@ -217,3 +224,25 @@ def test_two_keys_with_one_text_are_refused(key):
 def test_the_refusal_of_a_data_frame_names_a_conversion():
     with pytest.raises(TypeError, match=r"a DataFrame.* to_dict"):
         write_result(type("DataFrame", (), {"__module__": "pandas"})())
+
+
+@pytest.mark.parametrize(
+    "body",
+    ["", "null", "[1] 2", "[NaN]", "-Infinity", '[{"a":1,"a":1}]', "[1E+999]", "9" * 400 + ".0", "[" * 100_000],
+    ids=lambda body: body[:20],
+)
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+def test_json_that_java_refuses_is_malformed(body, encoding):
+    with pytest.raises(MalformedJson):
+        parse_json(body.encode(encoding))
+
+
+def test_json_keeps_its_values():
+    assert parse_json(b'{"e123": [1e308, 1e-999, null], "n": {"n": 1}}') == {"e123": [1e308, 0, None], "n": {"n": 1}}
+
+
+def test_a_response_has_only_plain_values():
+    kind = enum.Enum("Kind", {"CSV": "text/csv"}, type=str).CSV
+    written = write_result(mobula.WebResponse(http.HTTPStatus.CREATED, b"", headers={"Content-Type": kind}))
+    assert written == {"status": 201, "headers": [["Content-Type", "text/csv"]], "body": b""}
+    assert (type(written["status"]), type(written["headers"][0][1])) == (int, str)

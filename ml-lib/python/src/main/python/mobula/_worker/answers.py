@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from mobula._worker import hints
-from mobula._worker.routes import write_result
+from mobula._worker.routes import Result, write_result
 from mobula.serving import Media, WebResponse
 
 Filter = Callable[[Any], Any]
@@ -50,7 +50,7 @@ class AnswerWriter:
         elif hints.has_records(wanted):
             self._filter = _Records().filter(hints.without_markers(wanted), {})
 
-    def write(self, result: Any) -> list[bytes]:
+    def write(self, result: Any) -> Result:
         """Like `write_result`. A response or bytes are sent as they are."""
         if self._filter and not isinstance(result, _NOT_JSON):
             try:

@@ -6,7 +6,6 @@ import dataclasses
 import inspect
 import json
 import typing
-from collections.abc import Iterator
 from typing import Any
 
 from mobula._names import signature_of
@@ -70,33 +69,26 @@ class Binding:
         self._body_kind = BODIES.get(self._body_type, "JSON") if isinstance(self._body_type, type) else "JSON"
         self._converter = BodyConverter(taker.place if taker else name, wanted, is_json=self._body_kind == "JSON")
 
-    def parts(self) -> str:
-        """Returns the parts of a request that Java must send."""
-        wanted = {
-            "REQUEST": self._requests,
-            "QUERY": self._reads_query or self._body,
-            "OPTIONAL": self._scalar,
-            f"BODY {self._body_kind}": self._body or self._scalar,
+    def parts(self) -> dict[str, Any]:
+        """Says which parts of a request Java must send."""
+        return {
+            "request": bool(self._requests),
+            "query": bool(self._reads_query or self._body),
+            "body": self._body_kind if self._body or self._scalar else None,
+            "isBodyOptional": bool(self._scalar),
         }
-        return " ".join(part for part, is_wanted in wanted.items() if is_wanted)
 
-    def arguments(self, given: dict[str, Any], contents: Iterator[bytes]) -> dict[str, Any]:
-        """Reads all pieces of the request from `contents`, even if it is refused."""
-        pieces = iter([next(contents) for _ in range(len(given.get("body", [])) + bool(self._requests))])
+    def arguments(self, given: dict[str, Any]) -> dict[str, Any]:
+        """`given` has the parameters of the `path`, and the parts that `parts` names."""
         taker = self._body or (self._scalar if "body" in given else None)
-        fields = self._fields(given, taker)
-        arguments = self.fields.arguments(fields, filled=taker.name if taker else None)
+        body = read_body(self._body_kind, given["body"]) if taker else None
+        arguments = self.fields.arguments(self._fields(given, taker), filled=taker.name if taker else None)
         if taker:
-            body = read_body(self._body_kind, given["body"], pieces)
             if self._body_kind == "JSON" and isinstance(body, dict):
                 _check_same(given["path"], {name: _text(body[name]) for name in given["path"] if name in body})
             arguments[taker.name] = self._converter.convert(body)
         if self._requests:
-            method, path, query, headers = given["request"]
-            joined = {name: ("; " if name == "cookie" else ", ").join(values) for name, values in headers.items()}
-            target = f"{path}?{query}" if query else path
-            request = WebRequest(method, target, path_parameters=given["path"], headers=joined, body=next(pieces))
-            arguments.update(dict.fromkeys(self._requests, request))
+            arguments.update(dict.fromkeys(self._requests, _web_request(given["request"], given["path"])))
         return arguments
 
     def _fields(self, given: dict[str, Any], body: Parameter | None) -> dict[str, Any]:
@@ -124,6 +116,12 @@ class Binding:
     def body_type(self) -> Any:
         """Returns the annotation of the body, or None if the method reads none."""
         return self._body_type if self._body else bytes if self._requests else None
+
+
+def _web_request(whole: dict[str, Any], path: dict[str, str]) -> WebRequest:
+    headers = {name: ("; " if name == "cookie" else ", ").join(values) for name, values in whole["headers"].items()}
+    target = f"{whole['rawPath']}?{whole['rawQuery']}" if whole["rawQuery"] else whole["rawPath"]
+    return WebRequest(whole["method"], target, path_parameters=path, headers=headers, body=whole["body"])
 
 
 def _text(value: Any) -> str:

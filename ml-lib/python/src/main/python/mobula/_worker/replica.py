@@ -10,7 +10,7 @@ import threading
 import time
 import weakref
 from collections.abc import AsyncIterable, Callable, Iterable, Iterator, Mapping
-from typing import Any, cast
+from typing import Any, TypeVar, cast
 
 from mobula import serving
 from mobula._flow import changed_globals
@@ -20,11 +20,17 @@ from mobula._worker.answers import AnswerWriter
 from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.call import Call, open_calls
 from mobula._worker.event_loop import Cancelled, EventLoop
-from mobula._worker.routes import check_streaming, check_takes_key, method_of, outline_of, write_result
+from mobula._worker.json_bodies import MalformedJson
+from mobula._worker.routes import Result, check_streaming, check_takes_key, method_of, outline_of, write_result
 from mobula._worker.targets import resolve
+
+T = TypeVar("T")
 
 _LOOK_SECONDS = 0.1
 _BLOCKED_SECONDS = 2
+
+Reply = dict[str, Any]
+"""Has the `results`, the `refusal` of a bad input, or `noTurn`."""
 
 
 class _NoTurn(BaseException):
@@ -32,7 +38,6 @@ class _NoTurn(BaseException):
 
 
 def _reason(refused: serving.BadInput) -> str:
-    """Java takes a result that is a text for the refusal of its request."""
     return str(refused).encode(errors="backslashreplace").decode()
 
 
@@ -67,11 +72,6 @@ class _Room(threading.Semaphore):
             self.release()
 
 
-def _may_leave(style: str) -> bool:
-    """Java code makes a `CALL`, and may have done other work for the same request."""
-    return style != "CALL"
-
-
 class Replica:
     """Creates the user's object and checks its routes.
 
@@ -103,7 +103,8 @@ class Replica:
 
     def _bind(self, model: Any, routes: list[list[Any]]) -> None:
         self._model = model
-        self._bodies: dict[str, str] = {}
+        self._parts: dict[str, Any] = {}
+        self._methods: dict[str, tuple[str, str]] = {}
         self._bindings: dict[str, Binding] = {}
         self._writers: dict[str, AnswerWriter] = {}
         self._schemas: dict[str, Any] = {}
@@ -116,13 +117,14 @@ class Replica:
             check_streaming(name, method)
         binding = self._bindings[route] = Binding(name, method, source, path, batched=style == "BATCH")
         self._writers[route] = AnswerWriter(name, method, style)
-        self._bodies[route] = binding.parts()
+        self._parts[route] = binding.parts()
+        self._methods[route] = name, style
         fields = None if style == "BATCH" else binding.fields
         self._schemas[route] = route_schema(method, style, fields, binding.body_type())
 
-    def bodies(self) -> dict[str, str]:
+    def parts(self) -> dict[str, Any]:
         """Returns the parts of a request that each route takes."""
-        return self._bodies
+        return self._parts
 
     def schemas(self) -> dict[str, Any]:
         return self._schemas
@@ -130,17 +132,33 @@ class Replica:
     def has_health_check(self) -> bool:
         return callable(getattr(self._model, "check_health", None))
 
-    def request(self, key: str | None, head: bytes, *contents: bytes) -> list[bytes] | str | None:
-        """Returns the type and the bytes of each result, the reason why the input is bad, or None without a turn."""
-        style, name, heads = json.loads(head)
+    def request(self, key: str | None, route: str, requests: list[dict[str, Any]]) -> Reply:
+        """Answers the requests of a batch, or a single one. Each is the argument of `Binding.arguments`."""
+        return self._in_turn(key, lambda replica: replica._answer(route, requests), may_leave=True)
+
+    def call_with_json(self, key: str | None, name: str, arguments: bytes) -> Reply:
+        """Java code makes this call, and may have done other work for the same request. So it waits for its turn."""
+        return self._in_turn(key, lambda it: [it._run(name, json.loads(arguments), {}, write_result)], may_leave=False)
+
+    def call_with_pickle(self, key: str | None, name: str, arguments: bytes) -> Reply:
+        def write(result: Any) -> Result:
+            return write_result(pickles.for_handle(result, f"The result of {name}"))
+
+        def run(replica: Replica) -> list[Result]:
+            positional, keywords = pickles.load(memoryview(bytearray(arguments)))
+            return [replica._run(name, positional, keywords, write)]
+
+        return self._in_turn(key, run, may_leave=True)
+
+    def _in_turn(self, key: str | None, work: Callable[["Replica"], list[Result]], *, may_leave: bool) -> Reply:
         try:
             # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
-            with self._using(key) as replica, self._slots.entered(may_leave=_may_leave(style)):
-                return replica._run(style, name, heads, contents=contents)
+            with self._using(key) as replica, self._slots.entered(may_leave=may_leave):
+                return {"results": work(replica)}
         except serving.BadInput as refused:
-            return _reason(refused)
+            return {"refusal": _reason(refused)}
         except _NoTurn:
-            return None
+            return {"noTurn": True}
 
     def scaling_metric(self, key: str | None) -> float:
         with self._using(key) as replica:
@@ -155,15 +173,15 @@ class Replica:
     def close(self) -> None:
         self._call_if_present("close")
 
-    def load(self, key: str) -> dict[str, Any] | str:
+    def load(self, key: str) -> dict[str, Any]:
         """The copy shares the limits and the event loop. A load takes no turn, so that loaded keys keep answering."""
         of_key = copy.copy(self)
         try:
             of_key._bind(self._create(key=key, **copy.deepcopy(self._create.keywords)), self._routes)
         except serving.BadInput as refused:
-            return _reason(refused)
+            return {"refusal": _reason(refused)}
         self._of_keys[key] = of_key
-        return {"bodies": of_key.bodies(), "hasHealthCheck": of_key.has_health_check()}
+        return {"parts": of_key.parts(), "hasHealthCheck": of_key.has_health_check()}
 
     def drop(self, key: str) -> None:
         with self._unused:
@@ -198,33 +216,32 @@ class Replica:
         method = getattr(self._model, name, None)
         return self._loop.awaited(method(), _this_call()) if callable(method) else None
 
-    def _run(self, style: str, name: str, heads: Any, *, contents: tuple[bytes, ...]) -> list[bytes]:
-        method = method_of(self._model, name)
-        keywords: dict[str, Any] = {}
-        write: Callable[[Any], list[bytes]] = functools.partial(_write, style, name)
-        if style == "CALL":
-            arguments = heads
-        elif style == "PICKLED":
-            arguments, keywords = pickles.load(memoryview(bytearray(contents[0])))
-        elif style == "BATCH":
-            batch = _Batch(name, self._writers[heads[0]])
-            batch.read(self._bindings[heads[0]], heads[1:], iter(contents))
-            if not batch.inputs:
-                return batch.write([])
-            arguments, keywords, write = [], self._bindings[heads[0]].batch(batch.inputs), batch.write
-        else:
-            arguments, keywords = [], self._bindings[heads[0]].arguments(heads[1], iter(contents))
-            write = self._writers[heads[0]].write
-        caller.this_thread.blocked_deployment = self._blocks
-        result = method(*arguments, **keywords)
-        if style != "STREAM" and not inspect.isawaitable(result):
-            return write(result)
-        if style != "STREAM":
-            return cast(list[bytes], self._loop.awaited(result, _this_call(), write))
-        self._stream(name, self._loop.awaited(result, _this_call()), write)
+    def _answer(self, route: str, requests: list[dict[str, Any]]) -> list[Result]:
+        (name, style), binding, writer = self._methods[route], self._bindings[route], self._writers[route]
+        if style == "BATCH":
+            batch = _Batch(name, writer)
+            batch.read(binding, requests)
+            return self._run(name, [], binding.batch(batch.inputs), batch.write) if batch.inputs else batch.write([])
+        try:
+            keywords = binding.arguments(requests[0])
+        except MalformedJson as malformed:
+            return [_refusal_of(malformed)]
+        if style == "SINGLE":
+            return [self._run(name, [], keywords, writer.write)]
+        self._stream(name, self._loop.awaited(self._invoke(name, [], keywords), _this_call()), writer.write)
         return []
 
-    def _stream(self, name: str, result: Any, write: Callable[[Any], list[bytes]]) -> None:
+    def _invoke(self, name: str, arguments: Iterable[Any], keywords: dict[str, Any]) -> Any:
+        caller.this_thread.blocked_deployment = self._blocks
+        return method_of(self._model, name)(*arguments, **keywords)
+
+    def _run(self, name: str, arguments: Iterable[Any], keywords: dict[str, Any], write: Callable[[Any], T]) -> T:
+        result = self._invoke(name, arguments, keywords)
+        if inspect.isawaitable(result):
+            return cast(T, self._loop.awaited(result, _this_call(), write))
+        return write(result)
+
+    def _stream(self, name: str, result: Any, write: Callable[[Any], Result]) -> None:
         """Computes an element only when Java has asked for it."""
         if isinstance(result, serving.WebResponse):
             result = [result]
@@ -242,8 +259,8 @@ class Replica:
                 close()
 
 
-def _send(element: list[bytes]) -> bool:
-    return bool(caller.ask("yield", *element))
+def _send(element: Result) -> bool:
+    return bool(caller.ask("yield", element))
 
 
 def _check_many(name: str, result: Any, wanted: str) -> None:
@@ -252,8 +269,8 @@ def _check_many(name: str, result: Any, wanted: str) -> None:
         raise TypeError(f"The method {name} returned a {type(result).__name__}. It must return {wanted}")
 
 
-def _write(style: str, name: str, result: Any) -> list[bytes]:
-    return write_result(pickles.for_handle(result, f"The result of {name}") if style == "PICKLED" else result)
+def _refusal_of(malformed: MalformedJson) -> Result:
+    return {"malformedJson": str(malformed)}
 
 
 class _Batch:
@@ -261,18 +278,20 @@ class _Batch:
 
     def __init__(self, name: str, writer: AnswerWriter) -> None:
         self._name, self._writer = name, writer
-        self._refusals: list[serving.WebResponse | None] = []
+        self._refusals: list[Result | None] = []
         self.inputs: list[Any] = []
 
-    def read(self, binding: Binding, requests: list[Any], contents: Iterator[bytes]) -> None:
+    def read(self, binding: Binding, requests: list[dict[str, Any]]) -> None:
         for request in requests:
             try:
-                self.inputs.append(binding.arguments(request, contents))
+                self.inputs.append(binding.arguments(request))
                 self._refusals.append(None)
             except serving.BadInput as refused:
-                self._refusals.append(serving.WebResponse(400, {"error": _reason(refused)}))
+                self._refusals.append(write_result(serving.WebResponse(400, {"error": _reason(refused)})))
+            except MalformedJson as malformed:
+                self._refusals.append(_refusal_of(malformed))
 
-    def write(self, result: Any) -> list[bytes]:
+    def write(self, result: Any) -> list[Result]:
         _check_many(self._name, result, "a list with one result for each input")
         answers = [self._writer.write(each) for each in result]
         if len(answers) != len(self.inputs):
@@ -281,4 +300,4 @@ class _Batch:
                 " It must return one for each input, in their order"
             )
         remaining = iter(answers)
-        return [piece for each in self._refusals for piece in (write_result(each) if each else next(remaining))]
+        return [refusal or next(remaining) for refusal in self._refusals]

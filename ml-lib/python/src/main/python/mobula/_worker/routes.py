@@ -14,13 +14,14 @@ import sys
 import types
 import typing
 from collections import Counter
-from collections.abc import Collection, Iterator
+from collections.abc import Collection
 from typing import Any
 
 from mobula._names import signature_of
 from mobula._values.values import has_times, is_numpy
 from mobula._worker.bodies import WANTED
 from mobula._worker.hints import Method, Parameter, is_pydantic, pydantic_adapter, uses_pydantic
+from mobula._worker.json_bodies import parse_json
 from mobula.serving import BadInput, Form, Media, Part, WebResponse
 
 BODIES = {Media: "MEDIA", bytes: "BYTES", Form: "FORM"}
@@ -28,6 +29,9 @@ _TRUTHS = {"true": True, "false": False}
 _CHARSET = re.compile(r';\s*charset="?([^";\s]*)', re.IGNORECASE)
 _CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+.e0-9]*|true|false|null)":')
 GATHERING = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+
+Result = dict[str, Any]
+"""One answer, with the fields that Java's `Replies` reads."""
 
 
 def method_of(model: object, name: str) -> Method:
@@ -73,13 +77,12 @@ def is_scalar(parameter: Parameter) -> bool:
     return (parameter.type if parameter.is_annotated else type(parameter.default())) in tuple(WANTED)
 
 
-def read_body(kind: str, heads: list[list[Any]], contents: Iterator[bytes]) -> Any:
-    """Returns the input of one request. Each head has the name, file name and media type of a part."""
-    parts = [Part(name, file_name, Media(media_type, next(contents))) for name, file_name, media_type in heads]
+def read_body(kind: str, parts: list[dict[str, Any]]) -> Any:
+    """Returns the input of one request. A body that is no form has a single part."""
     if kind == "FORM":
-        return Form(parts)
-    body = parts[0].content
-    return body if kind == "MEDIA" else body.data if kind == "BYTES" else json.loads(body.data)
+        return Form([Part(each["name"], each["fileName"], Media(each["type"], each["data"])) for each in parts])
+    data = parts[0]["data"]
+    return Media(parts[0]["type"], data) if kind == "MEDIA" else data if kind == "BYTES" else parse_json(data)
 
 
 class _QueryParameter:
@@ -245,38 +248,43 @@ def _type_of_utf_8(media_type: str) -> str:
     return f"{media_type.rstrip('; ')}; charset=utf-8" if needs_charset else media_type
 
 
-def _write_response(response: WebResponse) -> list[bytes]:
+def _write_response(response: WebResponse) -> Result:
     is_text = not isinstance(response.body, bytes | bytearray | Media | None)
     headers = []
     for name, given in response.headers.items():
         for value in given if isinstance(given, list) else [given]:
             if not isinstance(name, str) or not isinstance(value, str):
                 raise TypeError(f"The name and the value of the header {name!r} must be of type str")
-            headers.append([name, _type_of_utf_8(value) if is_text and name.lower() == "content-type" else value])
+            sent = _type_of_utf_8(value) if is_text and name.lower() == "content-type" else value
+            headers.append([_plain_text(name), _plain_text(sent)])
     if isinstance(response.body, WebResponse):
         raise TypeError("The body of a WebResponse is a WebResponse")
     has_type = any(name.lower() == "content-type" for name, _ in headers)
     if response.body is None:
-        body = b""
+        body = None
     elif has_type and isinstance(response.body, str):
         body = response.body.encode()
     else:
-        media_type, body = write_result(response.body)
+        written = write_result(response.body)
+        body = written["json" if "json" in written else "body"]
         if not has_type:
-            headers.append(["Content-Type", "application/json" if media_type == b"JSON" else media_type.decode()])
-    head = {"status": response.status, "headers": headers, "hasBody": response.body is not None}
-    return [json.dumps(head).encode(), body]
+            headers.append(["Content-Type", written.get("mediaType", "application/json")])
+    return {"status": int(response.status), "headers": headers, "body": body}
 
 
-def write_result(result: Any) -> list[bytes]:
-    """Returns the media type, or `JSON`, and the bytes of a result. A response has its head in place of the type."""
+def _plain_text(text: str) -> str:
+    """Java would get the object of a subclass, such as the member of an enum, as a pickle."""
+    return str.__str__(text)
+
+
+def write_result(result: Any) -> Result:
     if isinstance(result, WebResponse):
         return _write_response(result)
     if isinstance(result, bytes | bytearray):
         result = Media("application/octet-stream", bytes(result))
     if isinstance(result, Media):
-        return [result.type.encode(), bytes(memoryview(result.data))]
+        return {"mediaType": _plain_text(result.type), "body": bytes(memoryview(result.data))}
     try:
-        return [b"JSON", _json(result).encode(errors="backslashreplace")]
+        return {"json": _json(result).encode(errors="backslashreplace")}
     except (TypeError, ValueError) as unfit:
         raise TypeError(f"The answer cannot be written as JSON: {unfit}") from None

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.AddedField;
+import io.mobula.api.spi.StoredForm;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -11,6 +12,7 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +64,7 @@ class StoredClassesTest {
             return switch (words.getFirst()) {
                 case "actor", "interface" -> true;
                 case "class" -> releasedFields(type).equals(listed);
-                case "record" -> isRecordWith(type, listed);
+                case "record" -> hasStoredForm(type, listed) || isRecordWith(type, listed);
                 case "enum" ->
                     Stream.of(type.getFields()).map(Field::getName).toList().containsAll(listed);
                 case "body" -> hasBody(type, listed.get(0), listed.get(1));
@@ -81,6 +83,16 @@ class StoredClassesTest {
         }
         return type.isRecord()
                 && first.stream().map(StoredClassesTest::describe).toList().equals(listed);
+    }
+
+    private static boolean hasStoredForm(Class<?> type, List<String> listed) {
+        return ServiceLoader.load(StoredForm.Source.class).stream()
+                .flatMap(source -> source.get().forms().stream())
+                .filter(form -> form.className().equals(type.getName()))
+                .anyMatch(form -> form.components().stream()
+                        .map(part -> part.name() + ":" + part.typeName().replaceFirst(".*\\.", ""))
+                        .toList()
+                        .equals(listed));
     }
 
     private static boolean hasBody(Class<?> type, String name, String descriptor) throws NoSuchMethodException {

@@ -21,7 +21,7 @@ public final class Autoscaling {
 
     private final ScalingRule rule;
 
-    /** The target of {@link #targetMetric}. Only replicas get it: routers of earlier releases could not read another goal. */
+    /** The target of {@link #targetMetric}. Only replicas get it, because each divides its own metric by it. */
     private final @AddedField Optional<Double> metric;
 
     private Autoscaling(ScalingRule rule, Optional<Double> metric) {

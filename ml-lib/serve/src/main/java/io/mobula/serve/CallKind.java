@@ -9,6 +9,8 @@ import io.mobula.api.resource.Bytes;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.Providers;
 import io.mobula.serve.Batches.Repeat;
+import io.mobula.serve.http.RouteRequest;
+import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.routing.StreamRelay;
 import io.mobula.serve.server.Forwarding;
 import io.mobula.serve.server.ServerRelay;
@@ -42,43 +44,68 @@ sealed interface CallKind {
             return new Sent(call.toCompletableFuture(), call::cancel);
         }
 
-        static Sent of(ObjectRef<?> call, HttpBody first) {
-            return new Sent(Providers.get().future(call, first.writer()), call::cancel);
+        static Sent of(ObjectRef<?> call, Executor writer) {
+            return new Sent(Providers.get().future(call, writer), call::cancel);
         }
     }
 
     /**
-     * The body of an HTTP request.
+     * A request to a route.
      *
-     * @param headerBytes the length of the JSON at the start of an inference request; for other requests the length of the body
      * @param writer see {@link io.mobula.serve.http.Exchange#writer}
      */
-    @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
-    record HttpBody(int headerBytes, byte[] bytes, Executor writer) {}
+    record HttpItem(RouteRequest request, Executor writer) {}
 
-    /** A call with a single HTTP request. */
-    record SingleHttp(String path) implements CallKind {
+    /**
+     * An inference request of HTTP.
+     *
+     * @param headerBytes the length of the JSON at the start of the body
+     */
+    @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
+    record InferItem(int headerBytes, byte[] body, Executor writer) {}
+
+    /** A call with a single {@link HttpItem}, for the route with this method and path. */
+    record SingleHttp(String route) implements CallKind {
         @Override
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
-            var body = (HttpBody) items.getFirst();
-            String route = path;
-            int headerBytes = body.headerBytes();
-            byte[] bytes = body.bytes();
-            return Sent.of(replica.call(r -> r.serve(route, headerBytes, bytes)), body);
+            var item = (HttpItem) items.getFirst();
+            String name = route;
+            RouteRequest request = item.request();
+            return Sent.of(replica.call(r -> r.serve(name, request)), item.writer());
+        }
+    }
+
+    /** A call with a single {@link InferItem}. */
+    record HttpInfer() implements CallKind {
+        @Override
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
+            var item = (InferItem) items.getFirst();
+            int headerBytes = item.headerBytes();
+            byte[] body = item.body();
+            return Sent.of(replica.call(r -> r.serveInference(headerBytes, body)), item.writer());
+        }
+    }
+
+    /** A call for the OpenAPI document. Its only item is an {@link OpenApiDocument.Access}. */
+    record Describe() implements CallKind {
+        @Override
+        public Sent send(ActorHandle<Replica> replica, List<Object> items) {
+            var access = (OpenApiDocument.Access) items.getFirst();
+            return Sent.of(replica.call(r -> r.describe(access)));
         }
     }
 
     /** A call with an HTTP request whose answer streams. Its only item is a {@link StreamRelay}. */
-    record StreamedHttp(String path) implements CallKind {
+    record StreamedHttp(String route) implements CallKind {
         /** Small, so that a model does not compute far ahead of a client that may leave. */
         private static final StreamBuffer BUFFER = new StreamBuffer(32, Bytes.mebi(1));
 
         @Override
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             var relay = (StreamRelay) items.getFirst();
-            String route = path;
-            byte[] bytes = relay.body();
-            return relayed(relay, replica.<Object>stream(BUFFER, (r, out) -> r.serveStream(route, bytes, out)));
+            String name = route;
+            RouteRequest request = relay.request();
+            return relayed(relay, replica.<Object>stream(BUFFER, (r, out) -> r.serveStream(name, request, out)));
         }
 
         private static Sent relayed(StreamRelay relay, ObjectStream<Object> elements) {
@@ -92,7 +119,7 @@ sealed interface CallKind {
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
             var relay = (ServerRelay) items.getFirst();
             Forwarding how = relay.how();
-            byte[] request = relay.request();
+            RouteRequest request = relay.request();
             long socket = ThreadLocalRandom.current().nextLong();
             ObjectStream<Object> elements =
                     replica.<Object>stream(StreamedHttp.BUFFER, (r, out) -> r.forward(how, request, socket, out));
@@ -108,14 +135,15 @@ sealed interface CallKind {
     }
 
     /** A call with HTTP requests to a batched route. */
-    record BatchedHttp(String path, Repeat repeat) implements CallKind {
+    record BatchedHttp(String route, Repeat repeat) implements CallKind {
         @Override
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
-            String route = path;
+            String name = route;
             Repeat allowed = repeat;
-            var bodies = new ArrayList<byte[]>(items.size());
-            for (Object item : items) bodies.add(((HttpBody) item).bytes());
-            return Sent.of(replica.call(r -> r.serveBatch(route, bodies, allowed)), (HttpBody) items.getFirst());
+            var requests = new ArrayList<RouteRequest>(items.size());
+            for (Object item : items) requests.add(((HttpItem) item).request());
+            return Sent.of(
+                    replica.call(r -> r.serveBatch(name, requests, allowed)), ((HttpItem) items.getFirst()).writer());
         }
 
         @Override
@@ -133,7 +161,7 @@ sealed interface CallKind {
         }
     }
 
-    /** A call with requests to a batched model. Each item is an {@link HttpBody}, or the bytes of a message of gRPC. */
+    /** A call with requests to a batched model. Each item is an {@link InferItem}, or the bytes of a message of gRPC. */
     record BatchedInfer(Repeat repeat) implements CallKind {
         @Override
         public Sent send(ActorHandle<Replica> replica, List<Object> items) {
@@ -141,8 +169,8 @@ sealed interface CallKind {
             var calls = new ArrayList<InferCalls.Call>(items.size());
             for (Object item : items)
                 calls.add(
-                        item instanceof HttpBody body
-                                ? new InferCalls.Call(OptionalInt.of(body.headerBytes()), body.bytes())
+                        item instanceof InferItem http
+                                ? new InferCalls.Call(OptionalInt.of(http.headerBytes()), http.body())
                                 : new InferCalls.Call(OptionalInt.empty(), (byte[]) item));
             return Sent.of(replica.call(r -> r.serveInferences(calls, allowed)));
         }

@@ -3,7 +3,6 @@ package io.mobula.serve;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.serve.core.Dispatcher;
 import io.mobula.serve.util.Sneaky;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -17,6 +16,15 @@ import org.jspecify.annotations.Nullable;
 final class CallSlots {
     /** The largest number of calls that wait for a slot. Further calls wait in the actor's queue. */
     private static final int MAX_WAITING_CALLS = 256;
+
+    /** Thrown in place of running a call. The router sends the request again. */
+    static final class FullException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private FullException(String replica) {
+            super("Replica " + replica + " is full", null, false, false);
+        }
+    }
 
     private final String replica;
 
@@ -37,14 +45,11 @@ final class CallSlots {
 
     /** Whether a call has failed because it got no slot. */
     static boolean wasFull(Throwable thrown) {
-        return thrown instanceof TaskFailedException failed
-                && failed.getCause() instanceof RejectedExecutionException rejected
-                && rejected.getCause() instanceof DrainingException;
+        return thrown instanceof TaskFailedException failed && failed.getCause() instanceof FullException;
     }
 
-    /** Routers of earlier releases know the cause, and also send the request again. */
-    RejectedExecutionException full() {
-        return new RejectedExecutionException("Replica " + replica + " is full", new DrainingException(replica));
+    FullException full() {
+        return new FullException(replica);
     }
 
     <R extends @Nullable Object> R run(Supplier<R> call) {

@@ -7,7 +7,6 @@ import io.mobula.api.spi.SubmitLimit;
 import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.Load;
-import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.serve.monitor.VersionLabel;
@@ -97,8 +96,8 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
      * @param serve the id of the {@link Serving} that deploys; shows whether two programs chose the same name
      * @return the number of the new version
      */
-    long deploy(Facts facts, ActorHandle<Starter> starter, String serve) throws Exception {
-        return inLoop(() -> manager.deploy(facts, starter, serve));
+    long deploy(Facts facts, VersionIdentity identity, ActorHandle<Starter> starter, String serve) throws Exception {
+        return inLoop(() -> manager.deploy(facts, identity, starter, serve));
     }
 
     Optional<DeploymentState> state(String name) throws Exception {
@@ -175,19 +174,9 @@ final class Controller implements Restorable<ControllerSnapshot>, ServeMonitor.C
         return later(() -> manager.watch(known));
     }
 
-    /** The model of each replica, by its id; empty for a replica without one. */
-    Map<String, Optional<ModelSignature>> models() throws Exception {
-        return inLoop(manager::models);
-    }
-
     /** The model of each kept version of a deployment that has one, by the number that users see. */
     Map<Long, String> modelVersions(String name) throws Exception {
         return inLoop(() -> manager.modelVersions(name));
-    }
-
-    /** Controllers before revision 6 lack this method. */
-    int revision() {
-        return Revisions.CURRENT;
     }
 
     ServeStatus status() throws Exception {

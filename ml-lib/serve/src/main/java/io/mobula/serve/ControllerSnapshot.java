@@ -1,12 +1,10 @@
 package io.mobula.serve;
 
 import io.mobula.api.ActorHandle;
-import io.mobula.api.spi.AddedField;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.monitor.RolloutDetails;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The stored state of the {@link Controller}, from which it continues after a restart.
@@ -39,58 +37,13 @@ record ControllerSnapshot(
     record Version(
             long number,
             Facts facts,
+            VersionIdentity identity,
             long ordinal,
             ActorHandle<Starter> starter,
-            @AddedField Optional<Map<String, String>> files) {
-        /** Reads snapshots of earlier releases, which have no files. */
-        Version(long number, Facts facts, long ordinal, ActorHandle<Starter> starter) {
-            this(number, facts, ordinal, starter, Optional.empty());
-        }
-
-        /** Reads snapshots of earlier releases, which have no ordinal. */
-        Version(long number, Facts facts, ActorHandle<Starter> starter) {
-            this(number, facts, 1, starter);
-        }
-    }
+            Map<String, String> files) {}
 
     /** A replica that was running when the snapshot was taken. */
     record Live(String id, ActorHandle<Replica> handle) {}
-
-    /** Reads snapshots of earlier releases, which have no listeners. */
-    ControllerSnapshot(
-            List<DeploymentState> deployments,
-            long nextReplica,
-            long nextVersion,
-            long table,
-            List<Version> versions,
-            List<Live> replicas) {
-        this(deployments, nextReplica, nextVersion, table, versions, replicas, List.of());
-    }
-
-    /** Reads snapshots of earlier releases, which have no decisions. */
-    ControllerSnapshot(
-            List<DeploymentState> deployments,
-            long nextReplica,
-            long nextVersion,
-            long table,
-            List<Version> versions,
-            List<Live> replicas,
-            List<Listener> listeners) {
-        this(deployments, nextReplica, nextVersion, table, versions, replicas, listeners, Map.of());
-    }
-
-    /** Reads snapshots of earlier releases, which have only the ordinals of the versions that are left. */
-    ControllerSnapshot(
-            List<DeploymentState> deployments,
-            long nextReplica,
-            long nextVersion,
-            long table,
-            List<Version> versions,
-            List<Live> replicas,
-            List<Listener> listeners,
-            Map<String, List<RolloutDetails.Decision>> decisions) {
-        this(deployments, nextReplica, nextVersion, table, versions, replicas, listeners, decisions, Map.of());
-    }
 
     ControllerSnapshot {
         deployments = List.copyOf(deployments);

@@ -7,7 +7,6 @@ import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.ReplicaState;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,7 +28,6 @@ final class DeployLog implements AutoCloseable {
     private final long beganNanos = System.nanoTime();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile Supplier<String> stage = () -> "starting";
-    private volatile Optional<StarterName> version = Optional.empty();
 
     DeployLog(String deployment) {
         this(deployment, line -> System.err.println(line), EVERY);
@@ -44,15 +42,6 @@ final class DeployLog implements AutoCloseable {
     /** @param description asked only when a line is due; it may call the cluster */
     void stage(Supplier<String> description) {
         stage = description;
-    }
-
-    /** The name travels with this object, because stored lambdas depend on the signature of {@link Serving#deploy}. */
-    void nameVersion(StarterName name) {
-        version = Optional.of(name);
-    }
-
-    StarterName version() {
-        return version.orElseThrow();
     }
 
     private void follow(Duration every) {

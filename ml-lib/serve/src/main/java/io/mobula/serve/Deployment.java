@@ -380,7 +380,7 @@ public final class Deployment<A> {
 
     /** Serves the deployment as a model of the Open Inference Protocol, under {@code /v2/models/<name of the deployment>} and over gRPC on the same port. The signature is the model's metadata, and requests are checked against it. */
     public Deployment<A> inference(ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
-        return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route, false));
+        return with(new RouteDraft.Inference(signature, route, false));
     }
 
     /**
@@ -390,7 +390,7 @@ public final class Deployment<A> {
      */
     public Deployment<A> inferenceBatched(
             ModelSignature signature, Route<? super A, InferRequest, InferResponse> route) {
-        return with(new RouteDraft.Inference(RouteSpec.Inference.PATH, signature, route, true));
+        return with(new RouteDraft.Inference(signature, route, true));
     }
 
     /** Serves a model like {@link #inference(ModelSignature, Route)}, as version 1 and without declared inputs and outputs: requests are not checked. */

@@ -19,7 +19,6 @@ import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.core.Ticket;
 import io.mobula.serve.routing.Demands;
-import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.LoadReports;
 import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.PendingRequest;
@@ -73,7 +72,6 @@ final class DeploymentClient {
     private long wakeNanos = Long.MAX_VALUE;
 
     private volatile Facts facts;
-    volatile KeyRule keys = KeyRule.NONE;
     private volatile ModelVersions versions;
     private volatile boolean hasReplicas;
     /** When the last replica was lost; has no meaning while there are replicas. */
@@ -90,8 +88,8 @@ final class DeploymentClient {
 
     private final Future<?> checks;
 
-    DeploymentClient(Table.Entry entry, ModelVersions versions, Notices notices, Tracer tracer) {
-        this.versions = versions;
+    DeploymentClient(Table.Entry entry, Notices notices, Tracer tracer) {
+        this.versions = entry.versions();
         this.tracer = tracer;
         String name = entry.facts().name();
         this.notices = notices;
@@ -100,7 +98,7 @@ final class DeploymentClient {
         // Any thread may hold the lock, and each must draw from its own generator.
         this.core = new Dispatcher<>(
                 limits(entry.facts()), () -> ThreadLocalRandom.current().nextLong(), new Orders());
-        update(entry, versions);
+        update(entry);
         this.checks =
                 Timers.batches().scheduleAtFixedRate(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -148,9 +146,9 @@ final class DeploymentClient {
     }
 
     /** Must not run at the same time as itself. */
-    void update(Table.Entry entry, ModelVersions ofEntry) {
+    void update(Table.Entry entry) {
+        ModelVersions ofEntry = entry.versions();
         facts = entry.facts();
-        keys = facts.keyRule();
         Optional<Table.Candidate> canary = entry.candidate(Split.Kind.CANARY);
         var next = new HashMap<String, ActorHandle<Replica>>();
         for (Table.Ready replica : entry.ready()) next.put(replica.id(), replica.handle());
@@ -176,11 +174,10 @@ final class DeploymentClient {
             if (before != null) before.client.close();
             return;
         }
-        var entry = new Table.Entry(facts.forShadow(), candidate.get().ready());
-        ModelVersions ofEntry = entry.versions(Map.of());
-        if (before != null) before.client.update(entry, ofEntry);
+        var entry = new Table.Entry(facts.forShadow(), candidate.get().ready(), Optional.empty());
+        if (before != null) before.client.update(entry);
         shadow = new Shadow(
-                before == null ? new DeploymentClient(entry, ofEntry, notices, tracer) : before.client,
+                before == null ? new DeploymentClient(entry, notices, tracer) : before.client,
                 candidate.get().percent());
     }
 
@@ -200,7 +197,7 @@ final class DeploymentClient {
 
     /** Accepts an HTTP request. It waits for a replica, unless the deployment has lacked one for longer than its timeout. */
     PendingRequest submitHttp(Object item, BatchGroup group, Demands demands, Optional<TraceContext> span) {
-        var request = new PendingRequest(item, keys.narrow(group, demands), demands, span);
+        var request = new PendingRequest(item, facts.keyRule().narrow(group, demands), demands, span);
         boolean mayWait = hasReplicas
                 || facts.scalesToZero()
                 || facts.limits()
@@ -215,7 +212,7 @@ final class DeploymentClient {
 
     /** Accepts a request that also waits for replicas that are starting. If it is refused, its answer is complete when this method returns. */
     PendingRequest submit(Object item, BatchGroup group, Demands demands) {
-        var request = new PendingRequest(item, keys.narrow(group, demands), demands, tracer.current());
+        var request = new PendingRequest(item, facts.keyRule().narrow(group, demands), demands, tracer.current());
         withLock(now -> core.arrivedToWait(request.ticket(), now));
         accepted(request, group, demands.timeout().orElse(facts.limits().timeout()));
         return request;
@@ -349,7 +346,7 @@ final class DeploymentClient {
             lost(call, Dispatcher.Loss.NOT_RUN, new DrainingException(call.replica()));
             return;
         }
-        ActorHandle<Replica> replica = KeyedReplica.of(handle, keys, call);
+        ActorHandle<Replica> replica = KeyedReplica.of(handle, facts.keyRule(), call);
         var items = new ArrayList<Object>(call.tickets().size());
         for (Ticket<PendingRequest> ticket : call.tickets())
             items.add(ticket.request().item());

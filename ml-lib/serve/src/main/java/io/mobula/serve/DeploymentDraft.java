@@ -7,7 +7,6 @@ import io.mobula.serve.http.InferencePaths;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.infer.InferRequest;
 import io.mobula.serve.infer.InferResponse;
-import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.routing.KeySource;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,18 +66,18 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         }
     }
 
-    String postKey(String path, Class<?> input) {
-        return RouteKey.of("POST", checked(path), input).text();
+    RouteKey postKey(String path, Class<?> input) {
+        return RouteKey.of("POST", checked(path), input);
     }
 
-    String getKey(String path, Class<?> input) {
-        return RouteKey.of("GET", checked(path), input).text();
+    RouteKey getKey(String path, Class<?> input) {
+        return RouteKey.of("GET", checked(path), input);
     }
 
-    String key(String methodAndPath, Class<?> input) {
+    RouteKey key(String methodAndPath, Class<?> input) {
         RouteKey key = RouteKey.of(methodAndPath, input);
         var _ = checked(key.path());
-        return key.text();
+        return key;
     }
 
     private String checked(String path) {
@@ -93,7 +92,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
 
     DeploymentDraft with(RouteDraft route) {
         var next = new ArrayList<>(routes);
-        for (RouteDraft other : routes) if (route.collidesWith(other)) throw route.collision(name, other);
+        for (RouteDraft other : routes) other.refuseCollision(name, route);
         next.add(route);
         return new DeploymentDraft(name, type, options, next);
     }
@@ -122,7 +121,7 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
     private void checkPathHas(KeySource key) {
         if (!routes.isEmpty()
                 && routes.stream()
-                        .flatMap(route -> route.path(name).stream())
+                        .flatMap(route -> route.path().stream())
                         .noneMatch(path -> path.key().template().names().contains(key.name())))
             throw new IllegalArgumentException("Deployment " + name + " reads its key from the " + key
                     + ", but no route has {" + key.name() + "}");
@@ -147,28 +146,35 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
         if (type != ModelServer.class) return this;
         Route<ModelServer, List<?>, List<Object>> rows = ModelServer::answer;
         Route<ModelServer, InferRequest, InferResponse> tensors = ModelServer::infer;
-        return with(new RouteDraft.Batched(checked("/" + name), Map.class, rows))
-                .with(new RouteDraft.Inference(RouteSpec.Inference.PATH, model.signature(), tensors, false));
+        return with(new RouteDraft.Batched(postKey("/" + name, Map.class), Map.class, rows))
+                .with(new RouteDraft.Inference(model.signature(), tensors, false));
     }
 
-    private Stream<Facts.Path> httpPaths() {
-        return Stream.concat(
-                routes.stream().flatMap(route -> route.path(name).stream()),
-                options.server.stream().flatMap(Server::paths));
+    private Facts facts() {
+        Stream<Facts.Path> ofServer = options.server.stream()
+                .flatMap(server -> server.routes().stream())
+                .map(key -> new Facts.Path(key, false, true));
+        return new Facts(
+                name,
+                type.getName(),
+                options.limits(type),
+                Stream.concat(routes.stream().flatMap(route -> route.path().stream()), ofServer)
+                        .toList(),
+                routes.stream().flatMap(route -> route.model().stream()).findFirst(),
+                options.tokenHash,
+                options.rules(),
+                options.keyRule(),
+                options.asyncTimeout,
+                options.server.map(server -> server.allModelNames(name)).orElse(List.of()),
+                routes.stream().anyMatch(route -> route instanceof RouteDraft.Inference && route.batched()));
     }
 
     private <A> Handle<A> start(Serving serving, ActorFactory<? extends A> factory) {
         serving.check(factory);
         for (RouteDraft route : routes) serving.check(route.body());
-        Stream<Facts.Path> entries =
-                Stream.concat(Facts.entryFor(options.keyRule()), Facts.asyncEntry(options.asyncTimeout));
-        List<Facts.Path> paths = Stream.concat(httpPaths(), entries).toList();
         List<RouteSpec> specs = routes.stream().map(route -> route.spec(name)).toList();
         for (int i = 0; i < specs.size(); i++) RouteTypes.check(routes.get(i), specs.get(i), type);
-        Optional<ModelSignature> model =
-                routes.stream().flatMap(route -> route.model().stream()).findFirst();
-        var facts =
-                new Facts(name, type.getName(), options.limits(type), paths, model, options.tokenHash, options.rules());
+        Facts facts = facts();
         try (var progress = new DeployLog(name)) {
             progress.stage(() -> "reading its files");
             var blueprints = new Blueprints(
@@ -185,8 +191,8 @@ record DeploymentDraft(String name, Class<?> type, Options options, List<RouteDr
                     options.targetMetric,
                     options.asyncTimeout,
                     Optional.of(options.health).filter(limits -> !limits.equals(HealthLimits.DEFAULT)));
-            progress.nameVersion(StarterName.of(serving.pins().mobula(), options, facts, blueprints));
-            return serving.deploy(facts, blueprints, progress);
+            var identity = VersionIdentity.of(serving.pins().mobula(), options, facts, blueprints);
+            return serving.deploy(facts, identity, blueprints, progress);
         }
     }
 }

@@ -166,7 +166,7 @@ final class DeploymentFile implements DeploymentFiles.Opened {
         return hash.toText();
     }
 
-    /** The alias is no part of the hash, because the hashes that earlier releases have stored must stay valid. */
+    /** The alias is no part of the hash, which is stored and must not depend on an answer of MLflow. */
     @Override
     public Optional<String> movedAlias(String name, long version, Mobula mobula) {
         Options options = entries.get(names().indexOf(name)).deployment.options();

@@ -17,7 +17,6 @@ import io.mobula.serve.core.ReplicaHealth;
 import io.mobula.serve.core.ReplicaState;
 import io.mobula.serve.core.Split;
 import io.mobula.serve.core.TrafficWatch;
-import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.monitor.Decisions;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.Histories;
@@ -80,12 +79,12 @@ final class DeploymentManager {
     /**
      * Deploys a new version and returns its number. A program that lost the answer repeats the call with the same starter, and gets the number that this starter already has.
      */
-    long deploy(Facts facts, ActorHandle<Starter> starter, String serve) {
+    long deploy(Facts facts, VersionIdentity identity, ActorHandle<Starter> starter, String serve) {
         Optional<Long> known = versions.numberOf(starter);
         if (known.isPresent()) return known.get();
         versions.refuseConflicts(fleet, facts, serve);
         for (String other : versions.withPreviousRoute(fleet, facts)) take(new FleetEvent.PreviousDropped(other));
-        long version = versions.add(facts, starter, serve);
+        long version = versions.add(facts, identity, starter, serve);
         Facts.Rules rules = facts.rules();
         var plan = new DeploymentState.Plan(version, facts.limits().replicas(), rules.scaling(), rules.errorLimit());
         versions.addTo(histories, version);
@@ -171,16 +170,12 @@ final class DeploymentManager {
         return polls.table(known, hold.isOn() ? known : table, this::table);
     }
 
-    Map<String, Optional<ModelSignature>> models() {
-        return versions.models(fleet);
-    }
-
     Map<Long, String> modelVersions(String name) {
         return versions.modelVersions(name);
     }
 
     Optional<String> model(long version) {
-        return versions.find(version).flatMap(known -> StarterName.referenceIn(known.starter()));
+        return versions.find(version).flatMap(known -> known.identity().modelReference());
     }
 
     boolean isEmpty() {

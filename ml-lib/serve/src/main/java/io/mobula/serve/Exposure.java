@@ -27,7 +27,7 @@ record Exposure(Mobula mobula, ActorHandle<Controller> controller) {
 
     private static boolean lacksToken(Facts facts) {
         return facts.tokenHash().isEmpty()
-                && (!facts.httpRoutes().isEmpty() || facts.model().isPresent());
+                && (!facts.routes().isEmpty() || facts.model().isPresent());
     }
 
     private List<String> withoutToken() {

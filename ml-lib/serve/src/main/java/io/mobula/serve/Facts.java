@@ -17,9 +17,12 @@ import java.util.stream.Stream;
  *
  * @param name the name of the deployment
  * @param type the name of the deployed class
- * @param routes the routes; that of inference only if it takes batches. Entries may stand for the {@link KeyRule}, the {@link #modelNames} and the {@link #asyncTimeout}, so use {@link #httpRoutes}
+ * @param routes the routes, without that of inference
  * @param model the signature of the model; empty if the deployment has no inference route
  * @param tokenHash see {@link BearerToken}; empty if the routes are open
+ * @param asyncTimeout the time limit of submitted requests; empty if the deployment takes none
+ * @param modelNames the names by which OpenAI's API reaches the deployment, with its own name first; none if it lacks that API
+ * @param batchesInference whether requests to the model are collected into batches
  */
 record Facts(
         String name,
@@ -28,37 +31,17 @@ record Facts(
         List<Path> routes,
         Optional<ModelSignature> model,
         Optional<String> tokenHash,
-        Rules rules) {
-    private static final String ASYNC = "respond-async ";
-    private static final String MODEL_NAME = "model-name ";
-
+        Rules rules,
+        KeyRule keyRule,
+        Optional<Duration> asyncTimeout,
+        List<String> modelNames,
+        boolean batchesInference) {
     /**
      * A route.
      *
-     * @param path the text of its {@link RouteKey}
      * @param batched whether its requests are collected into batches
      */
-    record Path(String path, boolean batched, boolean streamed) {
-        /** A route that does not stream. Also reads snapshots of earlier releases. */
-        Path(String path, boolean batched) {
-            this(path, batched, false);
-        }
-
-        RouteKey key() {
-            return RouteKey.parse(path);
-        }
-
-        Path withKey(String key) {
-            return new Path(key, batched, streamed);
-        }
-
-        /** Whether listeners of revision 5 understand it. They would take every other entry for a path. */
-        boolean isOfRevision5() {
-            String url = key().path();
-            boolean wasReserved = url.startsWith("/v2/") && !url.startsWith("/v2/models/");
-            return !key().kind().isPacked() && url.startsWith("/") && !wasReserved;
-        }
-    }
+    record Path(RouteKey key, boolean batched, boolean streamed) {}
 
     /**
      * The options of a deployment; {@link Deployment} explains them.
@@ -82,20 +65,7 @@ record Facts(
             Duration batchWait,
             Duration timeout,
             Duration deployTimeout,
-            boolean batchPaced) {
-        /** Reads snapshots of earlier releases, whose batches have a fixed wait. */
-        Limits(
-                int replicas,
-                int maxOngoing,
-                int maxQueued,
-                int retries,
-                int batchMax,
-                Duration batchWait,
-                Duration timeout,
-                Duration deployTimeout) {
-            this(replicas, maxOngoing, maxQueued, retries, batchMax, batchWait, timeout, deployTimeout, false);
-        }
-    }
+            boolean batchPaced) {}
 
     /**
      * The options that the controller acts on.
@@ -108,22 +78,7 @@ record Facts(
 
     Facts {
         routes = List.copyOf(routes);
-    }
-
-    /** Reads snapshots of earlier releases, which have no token. */
-    Facts(String name, String type, Limits limits, List<Path> routes, Optional<ModelSignature> model) {
-        this(name, type, limits, routes, model, Optional.empty());
-    }
-
-    /** Reads snapshots of earlier releases, which have no rules. */
-    Facts(
-            String name,
-            String type,
-            Limits limits,
-            List<Path> routes,
-            Optional<ModelSignature> model,
-            Optional<String> tokenHash) {
-        this(name, type, limits, routes, model, tokenHash, Rules.NONE);
+        modelNames = List.copyOf(modelNames);
     }
 
     /** Whether the deployment may have no replica, so that requests must wait for one. */
@@ -143,91 +98,49 @@ record Facts(
                 limits.timeout,
                 limits.deployTimeout,
                 limits.batchPaced);
-        return new Facts(name, type, few, routes, model, tokenHash, Rules.NONE);
+        return with(few, tokenHash, Rules.NONE);
     }
 
     /** Returns a copy with this token, unless it has one. */
     Facts orToken(Optional<String> otherHash) {
-        return new Facts(name, type, limits, routes, model, tokenHash.or(() -> otherHash), rules);
+        return with(limits, tokenHash.or(() -> otherHash), rules);
+    }
+
+    private Facts with(Limits otherLimits, Optional<String> otherHash, Rules otherRules) {
+        return new Facts(
+                name,
+                type,
+                otherLimits,
+                routes,
+                model,
+                otherHash,
+                otherRules,
+                keyRule,
+                asyncTimeout,
+                modelNames,
+                batchesInference);
     }
 
     /** The route that answers this key, if a run can keep its answer. Only the stream of a server is collected. */
-    Optional<Path> submittableRoute(String key) {
+    Optional<Path> submittableRoute(RouteKey key) {
         return routes.stream()
-                .filter(route -> route.key().answers(RouteKey.parse(key)))
-                .filter(route -> !route.streamed || route.key().kind().isOfServer())
-                .map(route -> route.withKey(key))
+                .filter(route -> route.key.answers(key))
+                .filter(route -> !route.streamed || route.key.kind().isOfServer())
                 .findFirst();
     }
 
-    /** The entry that stands for {@link Deployment#respondAsync}. */
-    static Stream<Path> asyncEntry(Optional<Duration> timeout) {
-        return timeout.map(limit -> new Path(ASYNC + limit, false)).stream();
+    boolean streams(RouteKey key) {
+        return routes.contains(new Path(key, false, true));
     }
 
-    /** The time limit of submitted requests; empty if the deployment takes none. */
-    Optional<Duration> asyncTimeout() {
-        return routes.stream()
-                .filter(route -> route.path.startsWith(ASYNC))
-                .map(route -> Duration.parse(route.path.substring(ASYNC.length())))
-                .findFirst();
+    /** The key under which the model takes requests of HTTP. */
+    RouteKey inferenceKey() {
+        return new RouteKey(RouteKey.Kind.JSON, "POST", "/v2/models/" + name + "/infer");
     }
 
-    /** The entry that stands for one of {@link Server#modelNames}. */
-    static Path modelNameEntry(String name) {
-        return new Path(MODEL_NAME + name, false);
-    }
-
-    /** The names by which OpenAI's API reaches the deployment, with its own name first. None if it lacks that API. */
-    List<String> modelNames() {
-        if (!streams(RouteKey.OPENAI.text())) return List.of();
-        Stream<String> added = routes.stream()
-                .filter(route -> route.path.startsWith(MODEL_NAME))
-                .map(route -> route.path.substring(MODEL_NAME.length()));
-        return Stream.concat(Stream.of(name), added).toList();
-    }
-
-    boolean streams(String path) {
-        return routes.contains(new Path(path, false, true));
-    }
-
-    private static String inferPath(String deployment) {
-        return "/v2/models/" + deployment + "/infer";
-    }
-
-    /** The route that marks a model as batched. A new component would be unreadable for earlier releases. */
-    static Path batchedInference(String deployment) {
-        return new Path(inferPath(deployment), true);
-    }
-
-    /** The entry that stands for a rule. A new component would be unreadable for earlier releases. */
-    static Stream<Path> entryFor(KeyRule rule) {
-        return rule.equals(KeyRule.NONE) ? Stream.of() : Stream.of(new Path(rule.toText(), false));
-    }
-
-    KeyRule keyRule() {
-        for (Path route : routes) if (KeyRule.isText(route.path)) return KeyRule.parse(route.path);
-        return KeyRule.NONE;
-    }
-
-    List<Path> httpRoutes() {
-        return routes.stream()
-                .filter(route -> !KeyRule.isText(route.path)
-                        && !route.path.startsWith(ASYNC)
-                        && !route.path.startsWith(MODEL_NAME))
-                .toList();
-    }
-
-    boolean batchesInference() {
-        for (Path route : routes) if (route.batched && route.path.startsWith("/v2/models/")) return true;
-        return false;
-    }
-
-    /** The keys of all routes. That of inference is its path. */
+    /** The keys of all routes, with that of inference. */
     List<RouteKey> keys() {
-        return Stream.concat(httpRoutes().stream().map(Path::path), model.map(_ -> inferPath(name)).stream())
-                .distinct()
-                .map(RouteKey::parse)
+        return Stream.concat(routes.stream().map(Path::key), model.map(_ -> inferenceKey()).stream())
                 .toList();
     }
 

@@ -11,14 +11,12 @@ import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.ServedDeployment;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Exchange;
-import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RouteKey;
-import io.mobula.serve.http.TypedBody;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.Failures;
-import io.mobula.serve.replica.Json;
 import io.mobula.serve.routing.BearerToken;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.ModelVersions;
@@ -30,7 +28,6 @@ import io.mobula.serve.routing.SubmittedRequest;
 import io.mobula.serve.server.ServerRelay;
 import io.mobula.serve.server.ServerRequests;
 import io.mobula.serve.util.Errors;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the HTTP and gRPC requests for one deployment to its replicas, and turns failed calls into answers. */
 record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
-    private static final BatchGroup INFER = BatchGroup.single(new CallKind.SingleHttp(RouteSpec.Inference.PATH));
+    private static final BatchGroup INFER = BatchGroup.single(new CallKind.HttpInfer());
     private static final BatchGroup FORWARD = BatchGroup.single(new CallKind.Forwarded());
-    private static final BatchGroup DOCUMENT = BatchGroup.single(new CallKind.SingleHttp(OpenApiDocument.KEY));
+    private static final BatchGroup DOCUMENT = BatchGroup.single(new CallKind.Describe());
     private static final BatchGroup INFER_GRPC = BatchGroup.single(new CallKind.GrpcInfer());
 
     @Override
@@ -79,7 +76,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     public void infer(int headerBytes, Demands demands, Request request, Exchange exchange) {
         send(
                 batchedOr(INFER),
-                new CallKind.HttpBody(headerBytes, request.body(), exchange.writer()),
+                new CallKind.InferItem(headerBytes, request.body(), exchange.writer()),
                 demands,
                 request,
                 exchange);
@@ -97,15 +94,10 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
                     Answer.error(404, "Only the server of " + name() + " knows its routes. Ask it for its document"));
             return;
         }
-        byte[] access = Json.write(new OpenApiDocument.Access(
+        var access = new OpenApiDocument.Access(
                 deployment.facts().tokenHash().isPresent(),
-                deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name()))));
-        sendAsIs(
-                DOCUMENT,
-                new CallKind.HttpBody(access.length, access, exchange.writer()),
-                Demands.NONE,
-                request,
-                exchange);
+                deployment.facts().asyncTimeout().map(_ -> SubmittedRequest.pathOf(name())));
+        sendAsIs(DOCUMENT, access, Demands.NONE, request, exchange);
     }
 
     private BatchGroup batchedOr(BatchGroup single) {
@@ -115,17 +107,13 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
 
     Catalog.Target route(Facts.Path route) {
         RouteKey key = route.key();
-        RouteKey.Kind kind = key.kind();
-        if (kind.isOfServer())
+        if (key.kind().isOfServer())
             return new Catalog.Target(this, key, (request, exchange) -> forward(key, Demands.NONE, request, exchange));
-        return new Catalog.Target(this, key, (request, exchange) -> {
-            RouteKey sent = key.forRequest(request);
-            call(
-                    sent.kind() == kind ? route : route.withKey(sent.text()),
-                    input(sent.kind(), request),
-                    request,
-                    exchange);
-        });
+        BatchGroup group = group(route);
+        return new Catalog.Target(
+                this,
+                key,
+                (request, exchange) -> send(group, item(route, request, exchange), Demands.NONE, request, exchange));
     }
 
     @Override
@@ -142,14 +130,10 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         return new ServerRequests(route, name -> !isOwnToken(name));
     }
 
-    private byte[] input(RouteKey.Kind kind, Request request) {
-        return switch (kind) {
-            case JSON -> request.body();
-            case MEDIA -> TypedBody.pack(request);
-            case QUERY -> request.query().getBytes(StandardCharsets.ISO_8859_1);
-            case TYPED -> PackedRequest.pack(request, "content-type"::equals);
-            case WHOLE, SERVER, OPENAI -> PackedRequest.pack(request, name -> !isOwnToken(name));
-        };
+    private RouteRequest forReplica(RouteKey route, Request request) {
+        return route.kind() == RouteKey.Kind.WHOLE
+                ? RouteRequest.of(request, name -> !isOwnToken(name))
+                : RouteRequest.of(request);
     }
 
     /** The deployment's token ends at the listener, so that no route can log it or pass it on. */
@@ -157,23 +141,17 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         return header.equals("authorization") && deployment.facts().tokenHash().isPresent();
     }
 
-    private void call(Facts.Path route, byte[] input, Request request, Exchange exchange) {
-        String path = route.path();
-        if (route.streamed()) {
-            Duration timeout = deployment.facts().limits().timeout();
-            var relay = new StreamRelay(
-                    input, StreamRelay.Format.wantedBy(request), timeout, StreamRelay.HEARTBEAT, exchange::stream);
-            send(BatchGroup.single(new CallKind.StreamedHttp(path)), relay, Demands.NONE, request, exchange);
-            return;
-        }
-        var body = new CallKind.HttpBody(input.length, input, exchange.writer());
-        send(group(route), body, Demands.NONE, request, exchange);
+    private Object item(Facts.Path route, Request request, Exchange exchange) {
+        RouteRequest sent = forReplica(route.key(), request);
+        if (!route.streamed()) return new CallKind.HttpItem(sent, exchange.writer());
+        return new StreamRelay(
+                sent, StreamRelay.Format.wantedBy(request), timeout(), StreamRelay.HEARTBEAT, exchange::stream);
     }
 
     private BatchGroup group(Facts.Path route) {
-        return route.batched()
-                ? deployment.batched(new CallKind.BatchedHttp(route.path(), deployment.repeat()))
-                : BatchGroup.single(new CallKind.SingleHttp(route.path()));
+        String name = route.key().methodAndPath();
+        if (route.batched()) return deployment.batched(new CallKind.BatchedHttp(name, deployment.repeat()));
+        return BatchGroup.single(route.streamed() ? new CallKind.StreamedHttp(name) : new CallKind.SingleHttp(name));
     }
 
     @Override
@@ -190,35 +168,32 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
     public Optional<SubmittedRequest> submitted(RouteKey route, Demands demands, Request request, Exchange exchange) {
         Facts facts = deployment.facts();
         Optional<Duration> limit = facts.asyncTimeout();
-        if (limit.isEmpty() || facts.submittableRoute(route.text()).isEmpty()) return Optional.empty();
-        RouteKey sent = route.forRequest(request);
-        Optional<byte[]> input = route.kind().isOfServer()
+        if (limit.isEmpty() || facts.submittableRoute(route).isEmpty()) return Optional.empty();
+        Optional<RouteRequest> sent = route.kind().isOfServer()
                 ? toServer(route).submitted(request, exchange)
-                : Optional.of(input(sent.kind(), request));
-        return input.map(bytes -> new SubmittedRequest(
+                : Optional.of(forReplica(route, request));
+        return sent.map(whole -> SubmittedRequest.of(
                 name(),
-                sent.text(),
-                bytes,
-                deployment.keys.addKey(demands, request).key().map(RoutingKey::text),
+                new SubmittedRequest.Content(route, whole),
+                deployment.facts().keyRule().addKey(demands, request).key().map(RoutingKey::text),
                 limit.get(),
                 facts.limits().retries() == 0));
     }
 
     /** The request also waits for replicas that are starting. Returns empty if its route is gone. */
-    Optional<PendingRequest> sendSubmitted(SubmittedRequest request, Demands demands) {
-        byte[] input = request.input();
-        return deployment.facts().submittableRoute(request.route()).map(route -> {
+    Optional<PendingRequest> sendSubmitted(SubmittedRequest.Content content, Demands demands) {
+        RouteRequest request = content.request();
+        return deployment.facts().submittableRoute(content.route()).map(route -> {
             if (route.key().kind().isOfServer())
-                return deployment.submit(ServerRelay.collecting(route.key(), input, timeout()), FORWARD, demands);
-            var body = new CallKind.HttpBody(input.length, input, ForkJoinPool.commonPool());
-            return deployment.submit(body, group(route), demands);
+                return deployment.submit(ServerRelay.collecting(route.key(), request, timeout()), FORWARD, demands);
+            return deployment.submit(new CallKind.HttpItem(request, ForkJoinPool.commonPool()), group(route), demands);
         });
     }
 
     private void send(BatchGroup group, Object item, Demands ofClient, Request http, Exchange exchange) {
         Demands demands;
         try {
-            demands = group.equals(DOCUMENT) ? ofClient : deployment.keys.addKey(ofClient, http);
+            demands = deployment.facts().keyRule().addKey(ofClient, http);
         } catch (BadRequest wrongKey) {
             exchange.answer(Failures.of(name(), wrongKey));
             return;
@@ -230,7 +205,7 @@ record HttpCalls(DeploymentClient deployment) implements ServedDeployment {
         Optional<RequestSpan> span = RequestSpan.begin(deployment.tracer, http);
         PendingRequest request = deployment.submitHttp(item, group, demands, span.map(RequestSpan::context));
         var _ = request.answer().whenComplete((value, error) -> {
-            Answer answer = demands.checked(name(), answer(value, error));
+            Answer answer = answer(value, error);
             if (span.isPresent()) span.get().end(name(), answer.status());
             exchange.answer(answer);
         });

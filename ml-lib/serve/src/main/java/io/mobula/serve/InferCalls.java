@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers inference requests of HTTP and gRPC in a replica. If the model takes batches, it gets the requests that fit together as one. */
-record InferCalls(JsonRoute.Inference route, Repeat repeat) {
+record InferCalls(InferenceRoute route, Repeat repeat) {
     /**
      * One request as the client has sent it.
      *
@@ -50,7 +50,7 @@ record InferCalls(JsonRoute.Inference route, Repeat repeat) {
                 var next = new Received(i, call, call.headerBytes.isEmpty() ? new InferMessages(call.bytes) : null);
                 long bytes = next.decodedBytes();
                 if (!DecodingMemory.OF_PROCESS.canHold(bytes)) {
-                    answers[i] = Replica.tooLarge(bytes);
+                    answers[i] = ReplicaRoutes.tooLarge(bytes);
                     continue;
                 }
                 if (!DecodingMemory.OF_PROCESS.canHold(waitingBytes + bytes)) {

@@ -230,11 +230,6 @@ final class Ingress implements Restorable<Table>, ServeMonitor.Listener, AutoClo
         return uri;
     }
 
-    /** Listeners before revision 6 lack this method. */
-    int revision() {
-        return Revisions.CURRENT;
-    }
-
     HttpLimits limits() {
         return limits;
     }

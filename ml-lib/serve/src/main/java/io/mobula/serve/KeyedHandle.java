@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A handle whose calls have a key. It is a class of its own, so that a process of an earlier release refuses it instead of dropping the key. */
+/** A handle whose calls have a key. */
 record KeyedHandle<A>(RoutedHandle<A> handle, String key) implements Handle<A> {
     @Override
     public String name() {

@@ -32,22 +32,16 @@ record Listener(String actor, String uri) {
                 .orElse(this);
     }
 
-    /** Throws if this listener is open with other limits than a program has set. One of an earlier release cannot tell. */
+    /** Throws if this listener is open with other limits than a program has set. */
     void requireLimits(ActorHandle<Ingress> ingress, HttpLimits wanted) {
         if (wanted.equals(HttpLimits.defaults())) return;
-        HttpLimits actual = ingress.call(Ingress::limits)
-                .toCompletableFuture()
-                .exceptionally(_ -> wanted)
-                .join();
+        HttpLimits actual = RetriedCalls.get(() -> ingress.call(Ingress::limits));
         if (!actual.equals(wanted)) throw alreadyOpen("the limits " + wanted, actual.toString());
     }
 
-    /** Throws if this listener is open with other options for TLS and CORS. One of an earlier release has neither. */
+    /** Throws if this listener is open with other options for TLS and CORS. */
     void requireSecurity(ActorHandle<Ingress> ingress, ListenerSecurity wanted) {
-        ListenerSecurity actual = ingress.call(Ingress::security)
-                .toCompletableFuture()
-                .exceptionally(_ -> ListenerSecurity.NONE)
-                .join();
+        ListenerSecurity actual = RetriedCalls.get(() -> ingress.call(Ingress::security));
         if (!actual.equals(wanted)) throw alreadyOpen(wanted.toString(), actual.toString());
     }
 

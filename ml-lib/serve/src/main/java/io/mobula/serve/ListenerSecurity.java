@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The options of a listener for TLS and CORS. They are not part of {@link Ingress.Settings}, which nodes of earlier releases read.
+ * The options of a listener for TLS and CORS.
  *
  * @param tlsSecret the name of the secret with the certificates and the key
  * @param origins the web pages that may call the listener, sorted

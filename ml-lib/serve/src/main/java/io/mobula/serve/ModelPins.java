@@ -31,15 +31,10 @@ record ModelPins(Mobula mobula, ActorHandle<Controller> controller) {
                 .orElse(Map.of());
     }
 
-    /** The model of each kept version of a deployment, such as {@code delays@7}. None if the controller is too old to tell. */
+    /** The model of each kept version of a deployment, such as {@code delays@7}. */
     Map<Long, String> kept(String deployment) {
-        try {
-            Map<Long, String> models = RetriedCalls.get(() -> controller.call(c -> c.modelVersions(deployment)));
-            return new TreeMap<>(models);
-        } catch (ServeException failure) {
-            if (failure.code() == ServeException.Code.OTHER_RELEASE) return Map.of();
-            throw failure;
-        }
+        Map<Long, String> models = RetriedCalls.get(() -> controller.call(c -> c.modelVersions(deployment)));
+        return new TreeMap<>(models);
     }
 
     /**

@@ -52,7 +52,7 @@ final class Options implements Cloneable {
     /** The program that each replica starts, in place of a factory. */
     Optional<Server> server = Optional.empty();
 
-    /** Gives the {@link StarterName#entryHash} of an entry of a file. */
+    /** Gives the {@link VersionIdentity#entryHash} of an entry of a file. */
     Supplier<Optional<String>> entryHash = Optional::empty;
 
     Options with(Consumer<Options> change) {

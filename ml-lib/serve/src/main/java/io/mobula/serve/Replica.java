@@ -9,11 +9,11 @@ import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.core.Vitals;
 import io.mobula.serve.http.Answer;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.openai.TokenFigures;
-import io.mobula.serve.replica.DecodingMemory;
+import io.mobula.serve.openapi.OpenApiDocument;
 import io.mobula.serve.replica.Failures;
-import io.mobula.serve.replica.JsonStream;
 import io.mobula.serve.replica.JsonWarmUp;
 import io.mobula.serve.replica.KeyedObjects;
 import io.mobula.serve.replica.LocalFiles;
@@ -32,7 +32,6 @@ import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
 import io.mobula.workflow.container.PinnedImage;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -50,7 +49,6 @@ import org.slf4j.LoggerFactory;
 /** The actor that holds one object of the user and runs requests on it, up to {@code maxOngoing} at the same time. It also measures its traffic and can drain. */
 final class Replica implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
-    private static final int MIB = 1 << 20;
     /** How long a drained replica still runs so that its last answers can leave the process: the controller then kills it. A request whose answer did not leave in time goes to another replica. */
     private static final long LEAVE_MILLIS = 250;
 
@@ -59,8 +57,16 @@ final class Replica implements AutoCloseable {
      *
      * @param ongoing the number of requests that are running
      * @param unhealthy the exception of the failed health check; empty if the check passed
+     * @param isProcessEnding whether the replica's process is about to end
+     * @param tokens empty unless the replica is a language model
      */
-    record Report(String node, int ongoing, ServeStatus.Traffic traffic, String unhealthy) {}
+    record Report(
+            String node,
+            int ongoing,
+            ServeStatus.Traffic traffic,
+            String unhealthy,
+            boolean isProcessEnding,
+            Optional<TokenFigures> tokens) {}
 
     private final String id;
     private final String node;
@@ -115,7 +121,7 @@ final class Replica implements AutoCloseable {
                     image);
             this.user = UserObjects.create(blueprints, context, loader);
             this.memory = UserObjects.memoryOf(user, limits.maxMemoryBytes());
-            this.routes = new ReplicaRoutes(blueprints, user, loader);
+            this.routes = new ReplicaRoutes(id, blueprints, user, loader);
         } catch (Exception | Error e) {
             files.release();
             throw e;
@@ -130,25 +136,18 @@ final class Replica implements AutoCloseable {
 
     // ---- requests
 
-    /**
-     * Answers an HTTP request.
-     *
-     * @param headerBytes the length of the JSON at the start of an inference request; for other requests the length of the body
-     */
-    Answer serve(String path, int headerBytes, byte[] body) {
-        return metered(1, answer -> failures(List.of(answer)), () -> {
-            JsonRoute route = routes.route(path);
-            return route == null ? unknownRoute(path) : serve(path, route, headerBytes, body);
-        });
+    /** @param route its method and path */
+    Answer serve(String route, RouteRequest request) {
+        return meteredAnswer(() -> routes.answer(route, request));
     }
 
-    private static Answer serve(String path, JsonRoute route, int headerBytes, byte[] body)
-            throws InterruptedException {
-        long decoded = DecodingMemory.decodedBytes(path, body, Math.clamp(headerBytes, 0, body.length));
-        if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return tooLarge(decoded);
-        try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
-            return route.one(headerBytes, body);
-        }
+    Answer describe(OpenApiDocument.Access access) {
+        return meteredAnswer(() -> routes.describe(access));
+    }
+
+    /** Answers an inference request of HTTP. See {@link InferenceRoute#one}. */
+    Answer serveInference(int headerBytes, byte[] body) {
+        return meteredAnswer(() -> routes.infer(headerBytes, body));
     }
 
     /** Answers a {@code ModelInferRequest} of gRPC. */
@@ -159,34 +158,23 @@ final class Replica implements AutoCloseable {
 
     /** Answers inference requests, with one answer for each in the same order. */
     List<Answer> serveInferences(List<InferCalls.Call> calls, Repeat repeat) {
-        return metered(calls.size(), Replica::failures, () -> {
-            if (routes.route(RouteSpec.Inference.PATH) instanceof JsonRoute.Inference route)
-                return new InferCalls(route, repeat).answer(calls);
-            return calls.stream()
-                    .map(_ -> unknownRoute(RouteSpec.Inference.PATH))
-                    .toList();
-        });
+        return metered(calls.size(), Replica::failures, () -> routes.inferAll(calls, repeat));
     }
 
     /** Answers an HTTP request with elements in JSON, each a {@code byte[]}. If the request fails, the last element is an {@link Answer}. */
-    void serveStream(String path, byte[] body, Emitter<Object> out) {
+    void serveStream(String route, RouteRequest request, Emitter<Object> out) {
         Optional<Answer> failure = metered(
-                RunningCalls.Kind.STREAM, 1, last -> failures(last.stream().toList()), () -> {
-                    JsonStream route = routes.stream(path);
-                    if (route == null) return Optional.of(unknownRoute(path));
-                    long decoded = DecodingMemory.decodedBytes(path, body, body.length);
-                    if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return Optional.of(tooLarge(decoded));
-                    try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
-                        return route.run(body, out);
-                    }
-                });
+                RunningCalls.Kind.STREAM,
+                1,
+                last -> failures(last.stream().toList()),
+                () -> routes.stream(route, request, out));
         failure.ifPresent(out::emit);
     }
 
     /** Passes a request on to the server of this replica. See {@link RunningServer#forward}; the last element may be an {@link Answer}. */
-    void forward(Forwarding how, byte[] request, long socket, Emitter<Object> out) {
+    void forward(Forwarding how, RouteRequest request, long socket, Emitter<Object> out) {
         if (!(user instanceof RunningServer server)) {
-            out.emit(unknownRoute("for a server"));
+            out.emit(routes.unknown("for a server"));
             return;
         }
         RunningServer.Ending ending = metered(
@@ -201,43 +189,13 @@ final class Replica implements AutoCloseable {
         return user instanceof RunningServer server && server.sendToSocket(socket, bytes);
     }
 
-    /** Answers a batch of HTTP requests, with one answer for each body in the same order. */
-    List<Answer> serveBatch(String path, List<byte[]> bodies, Repeat repeat) {
-        return metered(bodies.size(), Replica::failures, () -> {
-            JsonRoute route = routes.route(path);
-            if (route == null)
-                return bodies.stream().map(_ -> unknownRoute(path)).toList();
-            long decoded = 0;
-            for (byte[] body : bodies) decoded += DecodingMemory.decodedBytes(path, body, body.length);
-            if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return oneByOne(path, route, bodies);
-            try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
-                return route.many(bodies, repeat);
-            }
-        });
-    }
-
-    /** Answers the requests of a batch one after another, because the memory does not suffice for all of them at once. */
-    private static List<Answer> oneByOne(String path, JsonRoute route, List<byte[]> bodies)
-            throws InterruptedException {
-        var answers = new ArrayList<Answer>(bodies.size());
-        for (byte[] body : bodies) answers.add(serve(path, route, body.length, body));
-        return answers;
-    }
-
-    static Answer tooLarge(long decodedBytes) {
-        return Answer.error(
-                413,
-                "The body would take about " + decodedBytes / MIB
-                        + " MiB when decoded, which is more than half of the heap of the replica's JVM. Send smaller"
-                        + " requests, or send numbers as binary tensors");
+    /** Answers a batch of HTTP requests, with one answer for each in the same order. */
+    List<Answer> serveBatch(String route, List<RouteRequest> requests, Repeat repeat) {
+        return metered(requests.size(), Replica::failures, () -> routes.answerAll(route, requests, repeat));
     }
 
     private static int failures(List<Answer> answers) {
         return (int) answers.stream().filter(answer -> answer.status() >= 500).count();
-    }
-
-    private Answer unknownRoute(String path) {
-        return Answer.error(404, "The version of this deployment on replica " + id + " has no route " + path);
     }
 
     <R extends @Nullable Object> R invoke(ActorCall<Object, R> call) {
@@ -260,6 +218,10 @@ final class Replica implements AutoCloseable {
                         .count(),
                 () -> new Batches(inputs -> typed.on(KeyedObjects.resolve(user), inputs), repeat)
                         .runKeepingCopy(items));
+    }
+
+    private Answer meteredAnswer(Callable<Answer> work) {
+        return metered(1, answer -> answer.status() >= 500 ? 1 : 0, work);
     }
 
     private <R extends @Nullable Object> R metered(int count, ToIntFunction<R> failures, Callable<R> work) {
@@ -353,8 +315,11 @@ final class Replica implements AutoCloseable {
                 unhealthy = SecretMask.ofProcess().apply(e.toString());
             }
         }
+        boolean isProcessEnding = RunningActor.processEnding().getAsBoolean();
+        Optional<TokenFigures> tokens = user instanceof RunningServer server ? server.tokenFigures() : Optional.empty();
         synchronized (lock) {
-            return new Report(node, ongoing + running.leftBehind(), traffic.toStatus(), unhealthy);
+            return new Report(
+                    node, ongoing + running.leftBehind(), traffic.toStatus(), unhealthy, isProcessEnding, tokens);
         }
     }
 
@@ -369,17 +334,6 @@ final class Replica implements AutoCloseable {
         synchronized (lock) {
             return traffic.counts();
         }
-    }
-
-    @Unlisted
-    Optional<TokenFigures> tokenFigures() {
-        return user instanceof RunningServer server ? server.tokenFigures() : Optional.empty();
-    }
-
-    /** Whether this process is about to end. This is not a field of the report, because a controller of an earlier release could not read a report with another field. */
-    @Unlisted
-    boolean isProcessEnding() {
-        return RunningActor.processEnding().getAsBoolean();
     }
 
     /** Refuses new requests. The returned stage completes when all running requests have ended and the user's object is closed, or when the user's limit for the drain has passed. */

@@ -12,7 +12,6 @@ import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -73,10 +72,6 @@ final class ReplicaMonitor {
 
     private long lookedNanos = System.nanoTime();
     private boolean over;
-    private Optional<TokenFigures> tokens = Optional.empty();
-
-    /** False while a question is open, and once the replica has said that it is no language model. */
-    private boolean asksForTokens = true;
 
     private Replica.@Nullable Report report;
     private @Nullable RequestCounts counts;
@@ -155,24 +150,12 @@ final class ReplicaMonitor {
         if (asking || over) return;
         asking = true;
         health.checkBegan(System.nanoTime());
-        ActorHandle<Replica> control = handle.withGroup(Starter.CONTROL);
-        CompletableFuture<Boolean> processEnding = control.call(Replica::isProcessEnding)
+        var _ = handle.withGroup(Starter.CONTROL)
+                .call(Replica::report)
                 .toCompletableFuture()
-                .exceptionally(_ -> false); // a replica of an earlier release does not have this method
-        var _ = control.call(Replica::report)
-                .toCompletableFuture()
-                .whenCompleteAsync(
-                        (answer, error) -> {
-                            if (error != null) {
-                                answered(null, error, false);
-                                return;
-                            }
-                            var _ = processEnding.thenAcceptAsync(ending -> answered(answer, null, ending), loop);
-                        },
-                        loop);
+                .whenCompleteAsync(this::answered, loop);
     }
 
-    /** A replica of an earlier release does not have this method, and so counts as not awaited. */
     @Unlisted
     private void askWhetherAwaited(ActorHandle<Replica> control, Optional<Duration> ofStreams) {
         var _ = control.call(replica -> replica.isAwaited(ofStreams))
@@ -184,7 +167,7 @@ final class ReplicaMonitor {
                         loop);
     }
 
-    private void answered(Replica.@Nullable Report answer, @Nullable Throwable error, boolean processEnding) {
+    private void answered(Replica.@Nullable Report answer, @Nullable Throwable error) {
         asking = false;
         if (over) return;
         hasAnswered = true;
@@ -192,9 +175,8 @@ final class ReplicaMonitor {
         if (answer != null && answer.unhealthy().isEmpty()) {
             report = answer;
             health.checkEnded(Optional.empty());
-            if (asksForTokens) askForTokens();
             if (counts == null) count();
-            findings.accept(new Finding.Answered(id, processEnding || state == State.WORN));
+            findings.accept(new Finding.Answered(id, answer.isProcessEnding() || state == State.WORN));
             if (asksForMetric && streamLimit == null) askForMetric();
             return;
         }
@@ -226,21 +208,7 @@ final class ReplicaMonitor {
     }
 
     Optional<TokenFigures> tokens() {
-        return tokens;
-    }
-
-    /** A replica of an earlier release does not have this method, so only a language model is asked again after a failure. */
-    private void askForTokens() {
-        asksForTokens = false;
-        var _ = handle.withGroup(Starter.CONTROL)
-                .call(Replica::tokenFigures)
-                .toCompletableFuture()
-                .whenCompleteAsync(
-                        (figures, error) -> {
-                            if (error == null) tokens = figures;
-                            asksForTokens = tokens.isPresent();
-                        },
-                        loop);
+        return report().flatMap(Replica.Report::tokens);
     }
 
     /** Asks a replica that has started for its counts. The first answer is only the base for later ones. */

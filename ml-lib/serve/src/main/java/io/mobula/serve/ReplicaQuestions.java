@@ -2,9 +2,6 @@ package io.mobula.serve;
 
 import io.mobula.api.ActorCall;
 import io.mobula.api.ActorHandle;
-import io.mobula.api.error.CodeException;
-import io.mobula.api.error.TaskFailedException;
-import io.mobula.serve.util.Errors;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,15 +12,11 @@ final class ReplicaQuestions {
     private ReplicaQuestions() {}
 
     static CompletableFuture<Boolean> lives(ActorHandle<Replica> replica) {
-        return ask(replica, Replica::lives).exceptionally(_ -> false);
+        return ask(replica, Replica::lives);
     }
 
-    /** A replica of an earlier release lacks the method. Its refusal still shows that it lives. */
     static CompletableFuture<Boolean> claim(ActorHandle<Replica> replica, long router) {
-        return ask(replica, r -> r.claim(router)).exceptionally(error -> switch (Errors.unwrapped(error)) {
-            case CodeException _, TaskFailedException _ -> true;
-            default -> false;
-        });
+        return ask(replica, r -> r.claim(router));
     }
 
     private static CompletableFuture<Boolean> ask(ActorHandle<Replica> replica, ActorCall<Replica, Boolean> question) {
@@ -31,9 +24,10 @@ final class ReplicaQuestions {
             return replica.withGroup(Starter.CONTROL)
                     .withTimeout(ANSWER_LIMIT)
                     .<Boolean>call(question)
-                    .toCompletableFuture();
+                    .toCompletableFuture()
+                    .exceptionally(_ -> false);
         } catch (RuntimeException refused) {
-            return CompletableFuture.failedFuture(refused);
+            return CompletableFuture.completedFuture(false);
         }
     }
 }

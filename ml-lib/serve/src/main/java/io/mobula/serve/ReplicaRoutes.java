@@ -1,77 +1,147 @@
 package io.mobula.serve;
 
+import io.mobula.api.Emitter;
 import io.mobula.api.spi.Body;
+import io.mobula.serve.Batches.Repeat;
+import io.mobula.serve.JsonRoute.Applied;
+import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
+import io.mobula.serve.openapi.JavaRoute;
 import io.mobula.serve.openapi.OpenApiDocument;
+import io.mobula.serve.openapi.RouteSchema;
+import io.mobula.serve.replica.DecodingMemory;
+import io.mobula.serve.replica.Failures;
+import io.mobula.serve.replica.Json;
 import io.mobula.serve.replica.JsonStream;
-import java.util.LinkedHashMap;
+import io.mobula.serve.replica.RouteInput;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the route of a replica for the key under which a request was sent. See {@link RouteKey#answers}.
+ * Runs the requests of a replica on its routes, which are named by their {@link RouteKey#methodAndPath}. A request first waits for {@link DecodingMemory}.
  *
  * <p>Thread safety: any thread.
  */
 final class ReplicaRoutes {
-    private record Code(RouteSpec spec, Body body) {}
+    private static final int MIB = 1 << 20;
+    private static final String INFERENCE = "for inference";
 
+    private final String replica;
+    private final String deployment;
+    private final List<RouteSpec> specs;
     private final Object user;
-    private final Map<RouteKey, Code> own = new LinkedHashMap<>();
-    private final Map<String, JsonRoute> routes = new ConcurrentHashMap<>();
-    private final Map<String, JsonStream> streams = new ConcurrentHashMap<>();
+    private final ClassLoader loader;
+    private final Map<String, JsonRoute> routes = new HashMap<>();
+    private final Map<String, JsonStream> streams = new HashMap<>();
+    private @Nullable InferenceRoute inference;
 
-    ReplicaRoutes(Blueprints blueprints, Object user, ClassLoader loader) throws Exception {
+    ReplicaRoutes(String replica, Blueprints blueprints, Object user, ClassLoader loader) {
+        this.replica = replica;
+        this.deployment = blueprints.deployment();
+        this.specs = blueprints.routes();
         this.user = user;
-        for (RouteSpec spec : blueprints.routes()) {
-            var code = new Code(spec, spec.body().body(loader));
-            own.put(RouteKey.parse(spec.path()), code);
-            if (spec instanceof RouteSpec.Streamed) streams.put(spec.path(), stream(spec.path(), code));
-            else routes.put(spec.path(), route(spec.path(), code));
+        this.loader = loader;
+        for (RouteSpec spec : specs) add(spec, spec.body().body(loader));
+    }
+
+    private void add(RouteSpec spec, Body code) {
+        switch (spec) {
+            case RouteSpec.Single(RouteKey key, Class<?> input, Blueprint _) ->
+                routes.put(key.methodAndPath(), new JsonRoute.Single(key, RouteInput.of(key, input), applied(code)));
+            case RouteSpec.Batched(RouteKey key, Class<?> input, Blueprint _) ->
+                routes.put(key.methodAndPath(), new JsonRoute.Batched(key, RouteInput.of(key, input), applied(code)));
+            case RouteSpec.Streamed(RouteKey key, Class<?> input, Blueprint _) ->
+                streams.put(key.methodAndPath(), JsonStream.of(key, input, code, user));
+            case RouteSpec.Inference model ->
+                inference = new InferenceRoute(model.model(), model.signature(), applied(code), false);
+            case RouteSpec.BatchedInference model ->
+                inference = new InferenceRoute(model.model(), model.signature(), applied(code), true);
         }
-        routes.put(OpenApiDocument.KEY, new RouteDocument(blueprints.deployment(), blueprints.routes(), user, loader));
     }
 
-    @Nullable
-    JsonRoute route(String key) {
-        return routes.computeIfAbsent(
-                key,
-                _ -> find(key, spec -> !(spec instanceof RouteSpec.Streamed))
-                        .map(code -> route(key, code))
-                        .orElse(null));
+    private Applied applied(Body code) {
+        return Applied.of(code.as(Route.class), user);
     }
 
-    @Nullable
-    JsonStream stream(String key) {
-        return streams.computeIfAbsent(
-                key,
-                _ -> find(key, RouteSpec.Streamed.class::isInstance)
-                        .map(code -> stream(key, code))
-                        .orElse(null));
+    Answer answer(String name, RouteRequest request) throws InterruptedException {
+        JsonRoute route = routes.get(name);
+        if (route == null) return unknown(name);
+        long decoded = DecodingMemory.decodedBytes(route.key(), request);
+        if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return tooLarge(decoded);
+        try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
+            return route.one(request);
+        }
     }
 
-    private Optional<Code> find(String key, Predicate<RouteSpec> fits) {
-        RouteKey sent = RouteKey.parse(key);
-        return own.entrySet().stream()
-                .filter(entry -> entry.getKey().answers(sent)
-                        && fits.test(entry.getValue().spec()))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    /** Answers a batch. Its requests run one after another if the memory does not suffice for all of them at once. */
+    List<Answer> answerAll(String name, List<RouteRequest> requests, Repeat repeat) throws InterruptedException {
+        JsonRoute route = routes.get(name);
+        if (route == null) return requests.stream().map(_ -> unknown(name)).toList();
+        long decoded = 0;
+        for (RouteRequest request : requests) decoded += DecodingMemory.decodedBytes(route.key(), request);
+        if (!DecodingMemory.OF_PROCESS.canHold(decoded)) {
+            var answers = new ArrayList<Answer>(requests.size());
+            for (RouteRequest request : requests) answers.add(answer(name, request));
+            return answers;
+        }
+        try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
+            return route.many(requests, repeat);
+        }
     }
 
-    private JsonRoute route(String key, Code code) {
-        RouteSpec spec = switch (code.spec()) {
-            case RouteSpec.Single single -> new RouteSpec.Single(key, single.input(), single.body());
-            case RouteSpec.Batched batched -> new RouteSpec.Batched(key, batched.input(), batched.body());
-            case RouteSpec other -> other;
-        };
-        return JsonRoute.of(spec, code.body().as(Route.class), user);
+    /** See {@link JsonStream#run}. */
+    Optional<Answer> stream(String name, RouteRequest request, Emitter<Object> out) throws InterruptedException {
+        JsonStream route = streams.get(name);
+        if (route == null) return Optional.of(unknown(name));
+        long decoded = DecodingMemory.decodedBytes(route.key(), request);
+        if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return Optional.of(tooLarge(decoded));
+        try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
+            return route.run(request, out);
+        }
     }
 
-    private JsonStream stream(String key, Code code) {
-        return JsonStream.of(key, ((RouteSpec.Streamed) code.spec()).input(), code.body(), user);
+    Answer infer(int headerBytes, byte[] body) throws InterruptedException {
+        if (inference == null) return unknown(INFERENCE);
+        long decoded = DecodingMemory.decodedBytes(body, Math.clamp(headerBytes, 0, body.length));
+        if (!DecodingMemory.OF_PROCESS.canHold(decoded)) return tooLarge(decoded);
+        try (var _ = DecodingMemory.OF_PROCESS.take(decoded)) {
+            return inference.one(headerBytes, body);
+        }
+    }
+
+    List<Answer> inferAll(List<InferCalls.Call> calls, Repeat repeat) throws InterruptedException {
+        if (inference == null)
+            return calls.stream().map(_ -> unknown(INFERENCE)).toList();
+        return new InferCalls(inference, repeat).answer(calls);
+    }
+
+    Answer unknown(String route) {
+        return Answer.error(404, "The version of this deployment on replica " + replica + " has no route " + route);
+    }
+
+    static Answer tooLarge(long decodedBytes) {
+        return Answer.error(
+                413,
+                "The body would take about " + decodedBytes / MIB
+                        + " MiB when decoded, which is more than half of the heap of the replica's JVM. Send smaller"
+                        + " requests, or send numbers as binary tensors");
+    }
+
+    /** Answers with the OpenAPI document of these routes. */
+    Answer describe(OpenApiDocument.Access access) {
+        return Failures.answered("The OpenAPI document", () -> {
+            var document = new OpenApiDocument(deployment, access);
+            var typed = new ArrayList<JavaRoute>();
+            for (RouteSpec spec : specs)
+                RouteTypes.of(spec, loader).ifPresentOrElse(typed::add, document::withInference);
+            RouteSchema.Source schemas = user instanceof RouteSchema.Source source ? source : _ -> Optional.empty();
+            return Answer.json(
+                    200, Json.write(document.withRoutes(typed, schemas).json()));
+        });
     }
 }

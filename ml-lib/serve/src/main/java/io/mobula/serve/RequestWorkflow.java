@@ -82,9 +82,11 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
                     .find(Controller.class, Controller.NAME)
                     .orElseThrow(this::removed);
             long startNanos = System.nanoTime();
+            SubmittedRequest plain = RequestCipher.decrypting(Mobula.current()).apply(request);
+            SubmittedRequest.Content content = plain.content();
             while (true) {
-                Optional<Answer> answer = tryOnce(controller, startNanos);
-                if (request.route().equals(RouteKey.OPENAI.text())) answer = answer.map(OpenAiErrors::converted);
+                Optional<Answer> answer = tryOnce(controller, content, plain.key(), startNanos);
+                if (content.route().equals(RouteKey.OPENAI)) answer = answer.map(OpenAiErrors::converted);
                 if (answer.isPresent() && answer.get().status() >= 500) throw new RequestFailed(answer.get());
                 if (answer.isPresent()) return encrypted(answer.get());
                 Thread.sleep(QUEUE_PAUSE);
@@ -92,19 +94,21 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
         }
 
         /** Returns empty if the queue is full, and time is left to try again. */
-        private Optional<Answer> tryOnce(ActorHandle<Controller> controller, long startNanos)
+        private Optional<Answer> tryOnce(
+                ActorHandle<Controller> controller,
+                SubmittedRequest.Content content,
+                Optional<String> key,
+                long startNanos)
                 throws InterruptedException {
             Router router = Router.shared(controller);
-            if (deployment(router).isEmpty()) catchUp(router, controller);
-            var calls = new HttpCalls(deployment(router).orElseThrow(this::removed));
-            SubmittedRequest plain = RequestCipher.decrypting(Mobula.current()).apply(request);
+            if (deployment(router, content.route()).isEmpty()) catchUp(router, controller);
+            var calls = new HttpCalls(deployment(router, content.route()).orElseThrow(this::removed));
             Duration left = request.timeout().minusNanos(System.nanoTime() - startNanos);
             if (!left.isPositive())
                 return Optional.of(
                         calls.answer(null, calls.deployment().errors().timedOut(request.timeout())));
-            var demands =
-                    new Demands(Optional.empty(), Optional.of(left), plain.key().map(RoutingKey::of));
-            PendingRequest sent = calls.sendSubmitted(plain, demands).orElseThrow(this::removed);
+            var demands = new Demands(Optional.empty(), Optional.of(left), key.map(RoutingKey::of));
+            PendingRequest sent = calls.sendSubmitted(content, demands).orElseThrow(this::removed);
             try {
                 return Optional.of(calls.answer(sent.answer().get(), null));
             } catch (ExecutionException failed) {
@@ -117,10 +121,9 @@ record RequestWorkflow() implements Workflow.Durable<SubmittedRequest, Answer> {
             }
         }
 
-        private Optional<DeploymentClient> deployment(Router router) {
+        private Optional<DeploymentClient> deployment(Router router, RouteKey route) {
             return router.deployment(request.deployment())
-                    .filter(found ->
-                            found.facts().submittableRoute(request.route()).isPresent());
+                    .filter(found -> found.facts().submittableRoute(route).isPresent());
         }
 
         /** The router of this process may be new, or behind that of the listener. */

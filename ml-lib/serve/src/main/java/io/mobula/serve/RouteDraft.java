@@ -9,18 +9,15 @@ import java.util.Optional;
 
 /** A route with the user's function, before the function is converted for sending. */
 sealed interface RouteDraft {
-    /** The text of a {@link RouteKey}, or {@link RouteSpec.Inference#PATH}. */
-    String key();
-
     Serializable body();
 
-    record Single(String key, Class<?> input, Route<?, ?, ?> body) implements RouteDraft {}
+    record Single(RouteKey key, Class<?> input, Route<?, ?, ?> body) implements RouteDraft {}
 
-    record Batched(String key, Class<?> input, Route<?, ?, ?> body) implements RouteDraft {}
+    record Batched(RouteKey key, Class<?> input, Route<?, ?, ?> body) implements RouteDraft {}
 
-    record Streamed(String key, Class<?> input, StreamRoute<?, ?, ?> body) implements RouteDraft {}
+    record Streamed(RouteKey key, Class<?> input, StreamRoute<?, ?, ?> body) implements RouteDraft {}
 
-    record Inference(String key, ModelSignature signature, Route<?, ?, ?> body, boolean batched) implements RouteDraft {
+    record Inference(ModelSignature signature, Route<?, ?, ?> body, boolean batched) implements RouteDraft {
         public Inference {
             for (List<TensorSpec> specs : List.of(signature.inputs(), signature.outputs()))
                 for (TensorSpec spec : specs)
@@ -34,19 +31,18 @@ sealed interface RouteDraft {
         return this instanceof Batched;
     }
 
-    /** Whether both would answer the same requests. */
-    default boolean collidesWith(RouteDraft other) {
-        return RouteKey.parse(key()).collidesWith(RouteKey.parse(other.key()));
-    }
-
-    default IllegalArgumentException collision(String deployment, RouteDraft earlier) {
-        RouteKey own = RouteKey.parse(key());
-        RouteKey other = RouteKey.parse(earlier.key());
+    /** Throws {@code IllegalArgumentException} if both would answer the same requests. */
+    default void refuseCollision(String deployment, RouteDraft added) {
         String start = "Deployment " + deployment + " already has a route ";
-        if (own.path().equals(other.path()))
-            return new IllegalArgumentException(start + (own.kind().isPacked() ? own.methodAndPath() : key()));
-        return new IllegalArgumentException(start + other.methodAndPath() + ". Some requests would also fit "
-                + own.methodAndPath() + ", and neither path is narrower than the other. Change one of them");
+        if (this instanceof Inference && added instanceof Inference)
+            throw new IllegalArgumentException(start + "for inference");
+        if (path().isEmpty() || added.path().isEmpty()) return;
+        RouteKey own = path().get().key();
+        RouteKey other = added.path().get().key();
+        if (!other.collidesWith(own)) return;
+        if (own.path().equals(other.path())) throw new IllegalArgumentException(start + other.name());
+        throw new IllegalArgumentException(start + own.methodAndPath() + ". Some requests would also fit "
+                + other.methodAndPath() + ", and neither path is narrower than the other. Change one of them");
     }
 
     /** The route as replicas get it. */
@@ -57,16 +53,19 @@ sealed interface RouteDraft {
             case Batched route -> new RouteSpec.Batched(route.key, route.input, code);
             case Streamed route -> new RouteSpec.Streamed(route.key, route.input, code);
             case Inference route
-            when route.batched -> new RouteSpec.BatchedInference(route.key, deployment, route.signature, code);
-            case Inference route -> new RouteSpec.Inference(route.key, deployment, route.signature, code);
+            when route.batched -> new RouteSpec.BatchedInference(deployment, route.signature, code);
+            case Inference route -> new RouteSpec.Inference(deployment, route.signature, code);
         };
     }
 
-    /** The route as listeners get it; empty for a model without batches, whose paths follow from its name. */
-    default Optional<Facts.Path> path(String deployment) {
-        if (this instanceof Inference)
-            return batched() ? Optional.of(Facts.batchedInference(deployment)) : Optional.empty();
-        return Optional.of(new Facts.Path(key(), batched(), this instanceof Streamed));
+    /** The route as listeners get it; empty for a model, whose paths follow from its name. */
+    default Optional<Facts.Path> path() {
+        return switch (this) {
+            case Single route -> Optional.of(new Facts.Path(route.key, false, false));
+            case Batched route -> Optional.of(new Facts.Path(route.key, true, false));
+            case Streamed route -> Optional.of(new Facts.Path(route.key, false, true));
+            case Inference _ -> Optional.empty();
+        };
     }
 
     default Optional<ModelSignature> model() {

@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.openapi.JavaRoute;
 import io.mobula.serve.replica.Json;
 import java.lang.invoke.MethodType;
@@ -20,17 +19,17 @@ final class RouteTypes {
 
     /** Empty for a route of inference. */
     static Optional<JavaRoute> of(RouteSpec spec, ClassLoader loader) throws ClassNotFoundException {
-        RouteKey key = RouteKey.parse(spec.path());
         Optional<Method> method = method(spec.body(), loader);
         Optional<Type> returned = method.map(Method::getGenericReturnType);
         return switch (spec) {
             case RouteSpec.Single route ->
-                Optional.of(new JavaRoute(key, false, route.input(), returned.orElse(Object.class)));
-            case RouteSpec.Batched route -> Optional.of(new JavaRoute(key, false, route.input(), element(returned)));
+                Optional.of(new JavaRoute(route.key(), false, route.input(), returned.orElse(Object.class)));
+            case RouteSpec.Batched route ->
+                Optional.of(new JavaRoute(route.key(), false, route.input(), element(returned)));
             case RouteSpec.Streamed route -> {
                 Optional<Type> emitter = method.flatMap(
                         code -> Stream.of(code.getGenericParameterTypes()).reduce((_, later) -> later));
-                yield Optional.of(new JavaRoute(key, true, route.input(), element(emitter)));
+                yield Optional.of(new JavaRoute(route.key(), true, route.input(), element(emitter)));
             }
             case RouteSpec.Inference _, RouteSpec.BatchedInference _ -> Optional.empty();
         };
@@ -54,9 +53,9 @@ final class RouteTypes {
             if (types.isEmpty()) return;
             if (hasJackson2)
                 Json.checkAnnotations(types.get().input(), types.get().result());
-            ForeignAnnotations.check(spec.path(), types.get().input(), method(spec.body(), loader));
+            ForeignAnnotations.check(types.get().key().name(), types.get().input(), method(spec.body(), loader));
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException("The class of the route " + spec.path() + " cannot be loaded", e);
+            throw new IllegalStateException("The class " + spec.body().owner() + " of a route cannot be loaded", e);
         }
     }
 

@@ -77,7 +77,7 @@ record RoutedHandle<A>(String name, ActorHandle<Controller> controller, Mobula m
     }
 
     private Demands demands(DeploymentClient deployment, Optional<RoutingKey> key) {
-        if (key.isEmpty() && deployment.keys.objectPerKey())
+        if (key.isEmpty() && deployment.facts().keyRule().objectPerKey())
             throw new IllegalStateException(
                     "Deployment " + name + " has an object for each key, so a call needs one: use withKey(key)");
         return new Demands(Optional.empty(), limit, key);

@@ -13,8 +13,6 @@ import io.mobula.serve.core.Load;
 import io.mobula.serve.endpoint.Catalog;
 import io.mobula.serve.endpoint.RouteTable;
 import io.mobula.serve.endpoint.ServedDeployment;
-import io.mobula.serve.infer.ModelSignature;
-import io.mobula.serve.routing.ModelVersions;
 import io.mobula.serve.routing.Timers;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
@@ -82,8 +80,6 @@ final class Router implements DeploymentClient.Notices {
 
     private volatile View view =
             new View(new Table(0, List.of()), Map.of(), new Catalog(0, Map.of(), new RouteTable(List.of())));
-    /** The model of each replica, by its id. The table lacks them, because routers of earlier releases read it, too. */
-    private Map<String, Optional<ModelSignature>> models = Map.of();
 
     private volatile boolean closed;
     private volatile boolean hasHandles;
@@ -182,12 +178,9 @@ final class Router implements DeploymentClient.Notices {
     private void handleAnswer(@Nullable Table table, @Nullable Throwable error) {
         if (closed) return;
         if (table != null) {
-            var _ = modelsFor(table).thenAccept(known -> {
-                if (closed) return;
-                apply(table, known);
-                follow();
-                view.deployments().forEach(this::reportRefused);
-            });
+            apply(table);
+            follow();
+            view.deployments().forEach(this::reportRefused);
             return;
         }
         Throwable why = error == null ? new IllegalStateException("no table") : Errors.unwrapped(error);
@@ -200,44 +193,22 @@ final class Router implements DeploymentClient.Notices {
         }
     }
 
-    private synchronized Map<String, Optional<ModelSignature>> models() {
-        return models;
-    }
-
-    /** Asks the controller if a model has new replicas. If that fails, the next table repeats the question. */
-    private CompletableFuture<Map<String, Optional<ModelSignature>>> modelsFor(Table table) {
-        Map<String, Optional<ModelSignature>> known = models();
-        if (known.keySet().containsAll(table.replicasOfModels())) return CompletableFuture.completedFuture(known);
-        try {
-            return following(controller.withTimeout(NOTICE_LIMIT).call(Controller::models))
-                    .exceptionally(_ -> known); // a controller of an earlier release does not have this method
-        } catch (RuntimeException refused) {
-            return CompletableFuture.completedFuture(known);
-        }
-    }
-
     /** Uses this table from now on, unless the router already has a newer one. */
     synchronized void apply(Table table) {
-        apply(table, models);
-    }
-
-    private synchronized void apply(Table table, Map<String, Optional<ModelSignature>> known) {
         View before = view;
-        if (table.version() < before.version() || (table.version() == before.version() && known.equals(models))) return;
-        models = known;
+        if (table.version() <= before.version()) return;
         var deployments = new LinkedHashMap<String, DeploymentClient>();
         var served = new LinkedHashMap<String, ServedDeployment>();
         var routes = new ArrayList<Catalog.Target>();
         for (Table.Entry entry : table.deployments()) {
             String name = entry.facts().name();
             DeploymentClient deployment = before.deployments().get(name);
-            ModelVersions versions = entry.versions(known);
-            if (deployment == null) deployment = new DeploymentClient(entry, versions, this, Tracer.of(controller));
-            else deployment.update(entry, versions);
+            if (deployment == null) deployment = new DeploymentClient(entry, this, Tracer.of(controller));
+            else deployment.update(entry);
             deployments.put(name, deployment);
             var http = new HttpCalls(deployment);
             served.put(name, http);
-            for (Facts.Path route : entry.facts().httpRoutes()) routes.add(http.route(route));
+            for (Facts.Path route : entry.facts().routes()) routes.add(http.route(route));
         }
         view = new View(table, deployments, new Catalog(table.version(), served, new RouteTable(routes)));
         before.deployments().forEach((name, deployment) -> {

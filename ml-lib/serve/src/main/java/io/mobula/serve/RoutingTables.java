@@ -31,10 +31,12 @@ record RoutingTables(Versions versions, Map<String, ReplicaMonitor> replicas) {
 
     private List<Table.Ready> withHandles(List<ReplicaState> ready) {
         return ready.stream()
-                .map(ReplicaState::id)
-                .filter(id -> replicas.containsKey(id) && !replicas.get(id).isStalled())
-                .map(id -> new Table.Ready(
-                        id, Objects.requireNonNull(replicas.get(id)).handle()))
+                .filter(replica -> replicas.containsKey(replica.id())
+                        && !replicas.get(replica.id()).isStalled())
+                .map(replica -> new Table.Ready(
+                        replica.id(),
+                        Objects.requireNonNull(replicas.get(replica.id())).handle(),
+                        versions.facts(replica.version()).flatMap(Facts::model)))
                 .toList();
     }
 }

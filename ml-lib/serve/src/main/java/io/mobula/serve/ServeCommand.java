@@ -53,24 +53,14 @@ public final class ServeCommand implements CommandProvider {
                 this, ServeActions.class, console -> new ServeActions(console, new Access(console.terminal())));
     }
 
-    /** The controllers of other releases know the lambda of this method by its name, so it must stay in this class. */
-    private static Optional<RolloutDetails> rollout(String name, Terminal terminal) {
-        try {
+    private record Access(Terminal terminal) implements ServeAccess {
+        @Override
+        public Optional<RolloutDetails> rollout(String name) {
             return terminal.mobula()
                     .withNamespace(Serve.NAMESPACE)
                     .find(Controller.class, Controller.NAME)
                     .flatMap(controller -> RetriedCalls.get(() -> controller.call(c -> c.details(name))))
                     .map(DeploymentDetails::rollout);
-        } catch (ServeException failure) {
-            if (failure.code() == ServeException.Code.OTHER_RELEASE) return Optional.empty();
-            throw failure;
-        }
-    }
-
-    private record Access(Terminal terminal) implements ServeAccess {
-        @Override
-        public Optional<RolloutDetails> rollout(String name) {
-            return ServeCommand.rollout(name, terminal);
         }
 
         @Override

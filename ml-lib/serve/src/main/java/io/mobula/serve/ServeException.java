@@ -48,12 +48,6 @@ public final class ServeException extends CodedException {
         /** A canary or shadow lacks a route of the version that serves. Remedy: Add it, or deploy a plain update. */
         ROUTE_MISSING,
         /**
-         * The cluster's deployments run on another release than the program.
-         * Remedy: <a href="{@docRoot}/../compatibility.html#upgrades">Upgrade</a> the nodes. If they are new, end the
-         * program that started serving, and restart them.
-         */
-        OTHER_RELEASE,
-        /**
          * The version of a model is blocked, or no ready server can open its files. Remedy: Deploy another version, or
          * add the module that the message names.
          */

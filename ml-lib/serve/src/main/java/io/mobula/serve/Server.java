@@ -171,10 +171,11 @@ public final class Server {
             throw new IllegalArgumentException(start + "a size of shared memory without an image. Leave it out");
     }
 
-    Stream<Facts.Path> paths() {
-        return Stream.concat(
-                routes().stream().map(route -> new Facts.Path(route.text(), false, true)),
-                modelNames.stream().map(Facts::modelNameEntry));
+    /** See {@link Facts#modelNames}. */
+    List<String> allModelNames(String deployment) {
+        return isOpenAi
+                ? Stream.concat(Stream.of(deployment), modelNames.stream()).toList()
+                : List.of();
     }
 
     static ServeException withHint(ServeException notReady) {

@@ -173,15 +173,14 @@ final class Serving implements Serve {
         return SentFiles.read(mobula, deployment, files, SentFiles.LOCAL_BYTES);
     }
 
-    <A> Handle<A> deploy(Facts facts, Blueprints blueprints, DeployLog progress) {
-        Revisions.require(facts, blueprints, controller, namespace);
+    <A> Handle<A> deploy(Facts facts, VersionIdentity identity, Blueprints blueprints, DeployLog progress) {
         if (needsTokens) new Exposure(mobula, controller).checkDeployment(facts);
         progress.stage(() -> "storing its code, files and captured values on the nodes");
-        ActorHandle<Starter> starter = starter(progress.version().toText(facts.name(), blueprints.model()), blueprints);
+        ActorHandle<Starter> starter = starter("starter " + facts.name() + " " + UUID.randomUUID(), blueprints);
         long version;
         try {
             String serve = id;
-            version = RetriedCalls.get(() -> controller.call(c -> c.deploy(facts, starter, serve)));
+            version = RetriedCalls.get(() -> controller.call(c -> c.deploy(facts, identity, starter, serve)));
         } catch (MobulaException e) {
             starter.kill();
             throw e.cause(ServeException.class).<RuntimeException>map(x -> x).orElse(e);
@@ -239,7 +238,7 @@ final class Serving implements Serve {
     /** Creates the starters that an earlier release stored in the folder of a cluster. The stored data contains exactly this method name, so it must not change. */
     @SuppressWarnings({"unused", "UnusedMethod"})
     private static Starter lambda$deploy$72a225c8$1(Mobula mobula, Blueprints stored) {
-        var room = new Starter.Room(stored.each(), stored.maxOngoing());
+        var room = new Starter.Room(stored.each(), stored.maxOngoing(), Map.of());
         return new Starter(mobula, room, mobula.put(stored.withRefs(mobula)));
     }
 

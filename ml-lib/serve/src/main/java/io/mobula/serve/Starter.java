@@ -32,12 +32,7 @@ sealed class Starter permits ImageStarter {
      * @param maxOngoing see {@link CallSlots#concurrency}
      * @param variables if there are any, each replica gets a process of its own with them
      */
-    record Room(Resources each, int maxOngoing, Map<String, String> variables) {
-        /** Also reads the starters of earlier releases, whose replicas share their process. */
-        Room(Resources each, int maxOngoing) {
-            this(each, maxOngoing, Map.of());
-        }
-    }
+    record Room(Resources each, int maxOngoing, Map<String, String> variables) {}
 
     /** @param blueprints passed to the replicas as a ref and never read here, because the value may have gigabytes */
     Starter(Mobula mobula, Room room, ObjectRef<Blueprints> blueprints) {

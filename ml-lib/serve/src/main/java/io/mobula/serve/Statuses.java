@@ -91,7 +91,8 @@ record Statuses(Versions versions, Map<String, ReplicaMonitor> monitors) {
 
     private static List<String> routes(Facts facts) {
         var routes = new ArrayList<String>();
-        for (Facts.Path route : facts.httpRoutes()) routes.add(route.key().methodAndPath() + remark(route));
+        for (Facts.Path route : facts.routes()) routes.add(route.key().methodAndPath() + remark(route));
+        if (facts.batchesInference()) routes.add(facts.inferenceKey().methodAndPath() + " (batched)");
         if (facts.model().isPresent()) routes.add("/v2/models/" + facts.name());
         return routes;
     }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,24 +28,14 @@ record Table(long version, List<Entry> deployments) {
             ready = List.copyOf(ready);
         }
 
-        /** An entry without a candidate. Also reads snapshots of earlier releases. */
-        Entry(Facts facts, List<Ready> ready) {
-            this(facts, ready, Optional.empty());
-        }
-
-        /** @param models the model of each replica, by its id. An unknown replica outside the canary counts as one of the version that serves */
-        ModelVersions versions(Map<String, Optional<ModelSignature>> models) {
+        ModelVersions versions() {
             var versions = new ModelVersions(new LinkedHashMap<>(), new HashMap<>());
-            Optional<ModelSignature> served = facts.model();
-            if (served.isEmpty()) return versions;
-            versions.add(served.get(), List.of());
-            for (Ready replica : ready)
-                models.getOrDefault(replica.id(), served)
-                        .ifPresent(model -> versions.add(model, List.of(replica.id())));
-            for (Ready replica :
-                    candidate(Split.Kind.CANARY).map(Candidate::ready).orElse(List.of()))
-                models.getOrDefault(replica.id(), Optional.empty())
-                        .ifPresent(model -> versions.add(model, List.of(replica.id())));
+            if (facts.model().isEmpty()) return versions;
+            versions.add(facts.model().get(), List.of());
+            Stream.concat(
+                            ready.stream(),
+                            candidate(Split.Kind.CANARY).stream().flatMap(canary -> canary.ready.stream()))
+                    .forEach(replica -> replica.model.ifPresent(model -> versions.add(model, List.of(replica.id))));
             return versions;
         }
 
@@ -58,21 +47,15 @@ record Table(long version, List<Entry> deployments) {
     /** A new version that runs beside the one that serves, and the share of the requests that it gets. */
     record Candidate(Split.Kind kind, int percent, List<Ready> ready) {}
 
-    /** A replica that takes requests. */
-    record Ready(String id, ActorHandle<Replica> handle) {}
+    /**
+     * A replica that takes requests.
+     *
+     * @param model the signature of its version's model; empty if that has none
+     */
+    record Ready(String id, ActorHandle<Replica> handle, Optional<ModelSignature> model) {}
 
     Table {
         deployments = List.copyOf(deployments);
-    }
-
-    /** The ids of the replicas of all deployments that have a model. */
-    List<String> replicasOfModels() {
-        return deployments.stream()
-                .filter(entry -> entry.facts.model().isPresent())
-                .flatMap(entry -> Stream.concat(
-                        entry.ready.stream(), entry.candidate.stream().flatMap(beside -> beside.ready.stream())))
-                .map(Ready::id)
-                .toList();
     }
 
     /** The longest time that an HTTP request may wait for its answer. */

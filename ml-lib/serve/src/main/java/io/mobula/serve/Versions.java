@@ -5,12 +5,9 @@ import io.mobula.run.reads.ReadTracker;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetState;
-import io.mobula.serve.core.ReplicaState;
 import io.mobula.serve.http.RouteKey;
-import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.Histories;
-import io.mobula.serve.monitor.VersionLabel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +27,7 @@ final class Versions {
      * @param ordinal the version number that users see; each deployment counts from 1
      * @param serve the id of the {@link Serving} that deployed this version; empty after a restart of the controller
      */
-    record Version(Facts facts, long ordinal, ActorHandle<Starter> starter, String serve) {}
+    record Version(Facts facts, VersionIdentity identity, long ordinal, ActorHandle<Starter> starter, String serve) {}
 
     private final Map<Long, Version> byNumber = new LinkedHashMap<>();
     private long next = 1;
@@ -42,8 +39,9 @@ final class Versions {
     private final Map<String, Long> lastOrdinals = new LinkedHashMap<>();
 
     /** Adds a version, and returns its number. */
-    long add(Facts facts, ActorHandle<Starter> starter, String serve) {
-        byNumber.put(next, new Version(facts, lastOrdinals.merge(facts.name(), 1L, Long::sum), starter, serve));
+    long add(Facts facts, VersionIdentity identity, ActorHandle<Starter> starter, String serve) {
+        byNumber.put(
+                next, new Version(facts, identity, lastOrdinals.merge(facts.name(), 1L, Long::sum), starter, serve));
         return next++;
     }
 
@@ -93,26 +91,31 @@ final class Versions {
 
     /** Whether two versions come from equal deploys, and their factories have read the same. */
     boolean areEqual(long one, long other) {
-        return name(one).flatMap(first -> name(other).filter(first::repeats)).isPresent()
+        return identity(one)
+                        .flatMap(first -> identity(other).filter(first::repeats))
+                        .isPresent()
                 && FactoryFiles.firstChange(filesOf(one), filesOf(other)).isEmpty();
     }
 
-    private Optional<StarterName> name(long number) {
-        return find(number).flatMap(version -> StarterName.read(version.starter()));
+    private Optional<VersionIdentity> identity(long number) {
+        return find(number).map(Version::identity);
     }
 
-    /** Adds a version to the history of its deployment. Without a label, it counts as deployed now. */
+    /** Adds a version to the history of its deployment, if it has a label. */
     void addTo(Histories histories, long number) {
         Facts facts = facts(number).orElseThrow();
-        VersionLabel label = name(number)
-                .map(StarterName::label)
-                .orElseGet(() -> new VersionLabel(System.currentTimeMillis(), Optional.empty()));
-        histories
-                .of(facts.name())
-                .deployed(
-                        new DeploymentDetails.Version(
-                                ordinal(number), facts.type(), facts.limits().replicas(), label.deployedMillis(), ""),
-                        label);
+        identity(number)
+                .flatMap(VersionIdentity::label)
+                .ifPresent(label -> histories
+                        .of(facts.name())
+                        .deployed(
+                                new DeploymentDetails.Version(
+                                        ordinal(number),
+                                        facts.type(),
+                                        facts.limits().replicas(),
+                                        label.deployedMillis(),
+                                        ""),
+                                label));
     }
 
     /** Forgets a version and ends its starter. */
@@ -140,7 +143,7 @@ final class Versions {
                         null);
             }
             refuseSameModelName(facts, there.facts());
-            for (Facts.Path route : facts.httpRoutes()) {
+            for (Facts.Path route : facts.routes()) {
                 if (!there.facts().claims(route.key())) continue;
                 throw new ServeException(
                         Code.ROUTE_TAKEN,
@@ -176,14 +179,12 @@ final class Versions {
 
     private static void refuseMissingRoutes(Facts candidate, Facts served) {
         for (RouteKey key : served.keys()) {
-            String path = key.text();
             if (candidate.keys().stream()
-                    .anyMatch(own -> own.answers(key) && candidate.streams(own.text()) == served.streams(path)))
-                continue;
+                    .anyMatch(own -> own.answers(key) && candidate.streams(own) == served.streams(key))) continue;
             throw new ServeException(
                     Code.ROUTE_MISSING,
                     "Deployment " + candidate.name() + " cannot be deployed as a canary or shadow: it lacks the route "
-                            + (key.kind().isPacked() ? key.methodAndPath() : path)
+                            + key.name()
                             + " of the version that serves. Add the route, or deploy it as a plain update.",
                     null);
         }
@@ -214,19 +215,11 @@ final class Versions {
                 .map(served -> served.facts().orToken(ofReplicas));
     }
 
-    Map<String, Optional<ModelSignature>> models(FleetState fleet) {
-        var models = new LinkedHashMap<String, Optional<ModelSignature>>();
-        for (DeploymentState deployment : fleet.deployments().values())
-            for (ReplicaState replica : deployment.replicas())
-                models.put(replica.id(), facts(replica.version()).flatMap(Facts::model));
-        return models;
-    }
-
     Map<Long, String> modelVersions(String deployment) {
         var models = new LinkedHashMap<Long, String>();
         for (Version version : byNumber.values())
             if (version.facts().name().equals(deployment))
-                StarterName.referenceIn(version.starter()).ifPresent(model -> models.put(version.ordinal(), model));
+                version.identity().modelReference().ifPresent(model -> models.put(version.ordinal(), model));
         return models;
     }
 
@@ -258,7 +251,7 @@ final class Versions {
     List<ControllerSnapshot.Version> snapshot() {
         var saved = new ArrayList<ControllerSnapshot.Version>();
         byNumber.forEach((number, v) -> saved.add(new ControllerSnapshot.Version(
-                number, v.facts(), v.ordinal(), v.starter(), Optional.ofNullable(files.get(number)))));
+                number, v.facts(), v.identity(), v.ordinal(), v.starter(), new TreeMap<>(filesOf(number)))));
         return saved;
     }
 
@@ -266,10 +259,10 @@ final class Versions {
         next = state.nextVersion();
         lastOrdinals.putAll(state.lastOrdinals());
         for (ControllerSnapshot.Version v : state.versions()) {
-            byNumber.put(v.number(), new Version(v.facts(), v.ordinal(), v.starter(), ""));
-            v.files().ifPresent(read -> files.put(v.number(), read));
+            byNumber.put(v.number(), new Version(v.facts(), v.identity(), v.ordinal(), v.starter(), ""));
+            files.put(v.number(), v.files());
             lastOrdinals.merge(v.facts().name(), v.ordinal(), Math::max);
-            if (name(v.number()).isPresent()) addTo(histories, v.number());
+            addTo(histories, v.number());
         }
     }
 }

@@ -75,7 +75,7 @@
  *
  * <p>The bodies of HTTP requests are sent to replicas as bytes, because only replicas have the user's classes.
  *
- * <p>The package also holds the internal classes that stored deployments and calls between releases name, and those that need them. All others are in subpackages.
+ * <p>The package also holds the internal classes that stored deployments name, and those that need them. All others are in subpackages.
  *
  * <p>May depend on: api, {@code workflow}, {@code run}, its subpackages, Jackson.
  *

@@ -8,7 +8,10 @@ import io.mobula.api.Mobula;
 import io.mobula.api.resource.Resources;
 import io.mobula.serve.cli.RolloutText;
 import io.mobula.serve.core.ReplicaHealth;
+import io.mobula.serve.monitor.VersionLabel;
+import io.mobula.serve.routing.KeyRule;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -21,8 +24,20 @@ class DeploymentManagerTest {
 
     private final Mobula serving = new LocalMobula().withNamespace(Serve.NAMESPACE);
 
-    private static final Facts FACTS =
-            new Facts("model", Model.class.getName(), new Options().limits(Model.class), List.of(), Optional.empty());
+    private static final Facts FACTS = new Facts(
+            "model",
+            Model.class.getName(),
+            new Options().limits(Model.class),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Facts.Rules.NONE,
+            KeyRule.NONE,
+            Optional.empty(),
+            List.of(),
+            false);
+    private static final VersionIdentity IDENTITY =
+            new VersionIdentity(Optional.of(new VersionLabel(0, Optional.empty())), Optional.empty(), Optional.empty());
 
     private boolean isThere(String replica) {
         return serving.find(Replica.class, Starter.actor(replica)).isPresent();
@@ -30,16 +45,17 @@ class DeploymentManagerTest {
 
     private ActorHandle<Starter> starter() {
         ActorFactory<Model> factory = Model::new;
-        var blueprints = new Blueprints("model", Blueprint.of(factory), List.of(), Resources.none(), 1);
+        var blueprints = Samples.blueprints("model", factory);
         return serving.start(
-                () -> new Starter(serving, new Starter.Room(Resources.none(), 1), serving.put(blueprints)));
+                () -> new Starter(serving, new Starter.Room(Resources.none(), 1, Map.of()), serving.put(blueprints)));
     }
 
     @Test
     void aReplicaWhoseProcessEndsIsReplacedAndThenEnded() throws Exception {
         try (var loop = Executors.newSingleThreadScheduledExecutor()) {
             var manager = new DeploymentManager(serving, loop);
-            loop.submit(() -> manager.deploy(FACTS, starter(), "test")).get();
+            loop.submit(() -> manager.deploy(FACTS, IDENTITY, starter(), "test"))
+                    .get();
             while (!ready(manager, loop).equals(List.of("model#1"))) Thread.sleep(5);
             loop.submit(() -> manager.handle(new ReplicaMonitor.Finding.Answered("model#1", true)))
                     .get();
@@ -53,7 +69,8 @@ class DeploymentManagerTest {
     void theStatusCountsFaultsAndShowsTheLastCause() throws Exception {
         try (var loop = Executors.newSingleThreadScheduledExecutor()) {
             var manager = new DeploymentManager(serving, loop);
-            loop.submit(() -> manager.deploy(FACTS, starter(), "test")).get();
+            loop.submit(() -> manager.deploy(FACTS, IDENTITY, starter(), "test"))
+                    .get();
             while (ready(manager, loop).isEmpty()) Thread.sleep(5);
             assertEquals(
                     "Faults of replicas: 1. The last: Replica model#1 is WORN: it leaks",
@@ -70,7 +87,8 @@ class DeploymentManagerTest {
         ControllerSnapshot last;
         try (var loop = Executors.newSingleThreadScheduledExecutor()) {
             var manager = new DeploymentManager(serving, loop);
-            loop.submit(() -> manager.deploy(FACTS, starter(), "test")).get();
+            loop.submit(() -> manager.deploy(FACTS, IDENTITY, starter(), "test"))
+                    .get();
             while (ready(manager, loop).isEmpty()) Thread.sleep(5);
             last = loop.submit(manager::snapshot).get();
             loop.shutdownNow();
@@ -116,7 +134,7 @@ class DeploymentManagerTest {
         try (var loop = Executors.newSingleThreadScheduledExecutor()) {
             var manager = new DeploymentManager(serving, loop);
             last = loop.submit(() -> {
-                        manager.deploy(FACTS, starter, "test");
+                        manager.deploy(FACTS, IDENTITY, starter, "test");
                         return manager.snapshot();
                     })
                     .get();
@@ -128,7 +146,8 @@ class DeploymentManagerTest {
             loop.submit(() -> manager.restore(last)).get();
             assertEquals(
                     last.versions().getFirst().number(),
-                    loop.submit(() -> manager.deploy(FACTS, starter, "test")).get(),
+                    loop.submit(() -> manager.deploy(FACTS, IDENTITY, starter, "test"))
+                            .get(),
                     "the program asks again when it lost the answer");
             while (isThere("model#1") || !isThere("model#2")) Thread.sleep(5);
             loop.shutdownNow();
@@ -140,7 +159,8 @@ class DeploymentManagerTest {
         ControllerSnapshot last;
         try (var loop = Executors.newSingleThreadScheduledExecutor()) {
             var manager = new DeploymentManager(serving, loop);
-            loop.submit(() -> manager.deploy(FACTS, starter(), "test")).get();
+            loop.submit(() -> manager.deploy(FACTS, IDENTITY, starter(), "test"))
+                    .get();
             while (ready(manager, loop).isEmpty()) Thread.sleep(5);
             last = loop.submit(manager::snapshot).get();
             loop.shutdownNow();

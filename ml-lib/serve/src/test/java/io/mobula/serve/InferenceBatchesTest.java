@@ -62,7 +62,7 @@ class InferenceBatchesTest extends ServeFixture {
         return "{\"id\":\"%d\",\"parameters\":{\"p\":%d},\"inputs\":%s}".formatted(id, random.nextInt(2), inputs);
     }
 
-    private static List<String> answers(JsonRoute.Inference route, List<String> requests) throws InterruptedException {
+    private static List<String> answers(InferenceRoute route, List<String> requests) throws InterruptedException {
         List<InferCalls.Call> calls = requests.stream()
                 .map(text -> text.getBytes(UTF_8))
                 .map(body -> new InferCalls.Call(OptionalInt.of(body.length), body))
@@ -83,9 +83,9 @@ class InferenceBatchesTest extends ServeFixture {
             ids.add(((InferRequest) input).id());
             return echo((InferRequest) input);
         };
-        List<String> alone = answers(new JsonRoute.Inference("m", ModelSignature.none(), model, false), requests);
+        List<String> alone = answers(new InferenceRoute("m", ModelSignature.none(), model, false), requests);
         assertEquals(0, Collections.frequency(ids, ""));
-        assertEquals(alone, answers(new JsonRoute.Inference("m", ModelSignature.none(), model, true), requests));
+        assertEquals(alone, answers(new InferenceRoute("m", ModelSignature.none(), model, true), requests));
         assertTrue(ids.contains(""), "some requests were joined");
         assertTrue(alone.stream().filter(answer -> answer.startsWith("200")).count() > 200);
         assertTrue(alone.stream().anyMatch(answer -> answer.contains("is negative")));
@@ -98,7 +98,7 @@ class InferenceBatchesTest extends ServeFixture {
 
     @Test
     void aModelWhoseOutputHasOtherRowsFailsEvenAlone() throws Exception {
-        var sum = new JsonRoute.Inference(
+        var sum = new InferenceRoute(
                 "m", ModelSignature.none(), _ -> InferResponse.of(Tensor.int32("sum", new long[] {1}, 3)), true);
         String answer = answers(sum, List.of(numbers(1, 2))).getFirst();
         assertOnlyLogged("[1] for inputs with 2 rows", answer);

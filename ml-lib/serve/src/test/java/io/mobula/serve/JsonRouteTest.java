@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.mobula.serve.Batches.Repeat;
 import io.mobula.serve.http.Answer;
-import io.mobula.serve.replica.JsonInput;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
+import io.mobula.serve.replica.RouteInput;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -30,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the answers of JSON routes to valid and invalid requests. */
 @ExtendWith(ErrorLog.class)
 class JsonRouteTest {
+    private static final RouteKey KEY = Samples.jsonRoute("/route");
+
     enum Kind {
         FLAT,
         HOUSE
@@ -49,8 +53,7 @@ class JsonRouteTest {
             Map<String, Object> more) {}
 
     private static Answer send(JsonRoute.Applied route, Class<?> input, String body) {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        return new JsonRoute.Single("/route", new JsonInput(input), route).one(bytes.length, bytes);
+        return new JsonRoute.Single(KEY, RouteInput.of(KEY, input), route).one(Samples.posted(body));
     }
 
     @Test
@@ -60,12 +63,12 @@ class JsonRouteTest {
             for (Object input : (List<?>) batch) firsts.add(((int[]) input)[0] /= 2);
             return firsts;
         };
-        List<byte[]> bodies = Stream.of("[8]", "no JSON", "[16]", "[]", "[32]")
-                .map(body -> body.getBytes(StandardCharsets.UTF_8))
+        List<RouteRequest> bodies = Stream.of("[8]", "no JSON", "[16]", "[]", "[32]")
+                .map(Samples::posted)
                 .toList();
 
         List<Answer> answers =
-                new JsonRoute.Batched("/route", new JsonInput(int[].class), halvesInPlace).many(bodies, Repeat.ALLOWED);
+                new JsonRoute.Batched(KEY, RouteInput.of(KEY, int[].class), halvesInPlace).many(bodies, Repeat.ALLOWED);
 
         assertEquals(
                 List.of("4", "400", "8", "500", "16"),
@@ -73,6 +76,16 @@ class JsonRouteTest {
                         .map(answer ->
                                 answer.status() == 200 ? text(answer).substring(4) : Integer.toString(answer.status()))
                         .toList());
+    }
+
+    @Test
+    void theRepeatOfABatchGetsBodiesThatItsFirstRunHasNotChanged() throws InterruptedException {
+        JsonRoute.Applied countsInPlace = batch -> ((List<?>) batch)
+                .stream().map(input -> ++((Media) input).bytes()[0]).toList();
+        List<Answer> answers = new JsonRoute.Batched(KEY, RouteInput.of(KEY, Media.class), countsInPlace)
+                .many(List.of(Samples.posted("a"), Samples.posted("")), Repeat.ALLOWED);
+        assertEquals("200 98", text(answers.getFirst()));
+        assertEquals(500, answers.getLast().status());
     }
 
     private static String text(Answer answer) {
@@ -256,12 +269,12 @@ class JsonRouteTest {
 
     @Test
     void aRowThatFailsInABatchFailsAlone() throws Exception {
-        var route = new JsonRoute.Batched("/route", new JsonInput(House.class), inputs -> {
+        var route = new JsonRoute.Batched(KEY, RouteInput.of(KEY, House.class), inputs -> {
             return ((List<?>) inputs)
                     .stream().map(input -> ((House) input).area() + 1).toList();
         });
-        List<byte[]> bodies = java.util.stream.Stream.of("\"area\":1", "", "\"area\":\"x\"", "\"area\":3")
-                .map(field -> house(field).getBytes(StandardCharsets.UTF_8))
+        List<RouteRequest> bodies = java.util.stream.Stream.of("\"area\":1", "", "\"area\":\"x\"", "\"area\":3")
+                .map(field -> Samples.posted(house(field)))
                 .toList();
         List<String> answers = route.many(bodies, Repeat.ALLOWED).stream()
                 .map(JsonRouteTest::text)

@@ -7,7 +7,6 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +23,10 @@ class KilledReplicaTest extends ContractFixture {
         adder().deploy(() -> new Adder(1));
         File answered = folder.resolve("answered").toFile();
         File failed = folder.resolve("failed").toFile();
-        byte[] body = "{\"x\":1,\"y\":2}".getBytes(StandardCharsets.UTF_8);
+        var request = Samples.posted("{\"x\":1,\"y\":2}");
         var call = firstReplica().call(replica -> {
             try {
-                var _ = replica.serve("/held", body.length, body);
+                var _ = replica.serve("POST /held", request);
                 return answered.createNewFile();
             } catch (Exception interrupted) {
                 var _ = failed.createNewFile();

@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.serve.http.Answer;
 import io.mobula.serve.infer.InferResponse;
 import io.mobula.serve.infer.ModelSignature;
 import io.mobula.serve.infer.Tensor;
-import io.mobula.serve.routing.Demands;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -90,18 +87,6 @@ class NamedVersionsTest extends ServeFixture {
         var adder = new Adder(2);
         var _ = adder.gated(new Adder.Point(0, 0));
         return adder;
-    }
-
-    @Test
-    void anAnswerOfAnotherVersionIsNotPassedOn() {
-        var demands = new Demands(Optional.of("1"), Optional.empty());
-        for (String version : Set.of("1", "10", "2")) {
-            Answer answer =
-                    Answer.json(200, "{\"model_name\":\"m\",\"model_version\":\"" + version + "\",\"outputs\":[]}");
-            assertEquals(
-                    version.equals("1") ? 200 : 503,
-                    demands.checked("m", answer).status());
-        }
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.ActorFactory;
-import io.mobula.api.resource.Resources;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
@@ -41,8 +39,7 @@ class OneAtATimeTest {
     @Test
     void theHealthCheckWaitsForTheRunningRequest() throws Exception {
         ActorFactory<Echo> factory = Echo::new;
-        var replica =
-                new Replica("echo#1", new Blueprints("echo", Blueprint.of(factory), List.of(), Resources.none(), 1));
+        var replica = new Replica("echo#1", Samples.blueprints("echo", factory));
         var entered = new Semaphore(0);
         var gate = new Semaphore(0);
         var answer = CompletableFuture.supplyAsync(

@@ -3,10 +3,7 @@ package io.mobula.serve;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ActorFactory;
-import io.mobula.api.resource.Resources;
 import io.mobula.serve.http.Answer;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReplicaTest {
@@ -20,8 +17,8 @@ class ReplicaTest {
     void aRequestCountsOnceWhateverComesOfIt() throws Exception {
         Route<Judge, String, Integer> judge = Judge::judge;
         ActorFactory<Judge> factory = Judge::new;
-        var route = new RouteSpec.Single("/judge", String.class, Blueprint.of(judge));
-        var blueprints = new Blueprints("judge", Blueprint.of(factory), List.of(route), Resources.none(), 1);
+        var route = new RouteSpec.Single(Samples.jsonRoute("/judge"), String.class, Blueprint.of(judge));
+        var blueprints = Samples.blueprints("judge", factory, route);
         var replica = new Replica("judge#1", blueprints);
         assertEquals(500, serve(replica, "\"good\"").status());
         assertEquals(200, serve(replica, "\"5\"").status());
@@ -32,6 +29,6 @@ class ReplicaTest {
     }
 
     private static Answer serve(Replica replica, String json) {
-        return replica.serve("/judge", json.length(), json.getBytes(StandardCharsets.UTF_8));
+        return replica.serve("POST /judge", Samples.posted(json));
     }
 }

@@ -1,7 +1,6 @@
 package io.mobula.serve;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,6 +17,5 @@ class ReservedPathsTest extends SharedServeFixture {
         assertEquals("200 \"a\"", ask("POST /v2/words", "\"a\""));
         assertEquals("200 {\"live\":true}", ask("GET /v2//health/live", ""));
         assertHas("404 ", ask("GET /v2/models/none", ""));
-        assertFalse(new Facts.Path("/v2/words", true).isOfRevision5());
     }
 }

@@ -238,7 +238,8 @@ class StreamTest extends ServeFixture {
                 @Override
                 public void abort() {}
             };
-            var relay = new StreamRelay(new byte[0], format, Duration.ofMillis(30), Duration.ofMillis(10), _ -> out);
+            var relay =
+                    new StreamRelay(Samples.posted(""), format, Duration.ofMillis(30), Duration.ofMillis(10), _ -> out);
             relay.start(mobula.start(Talker::new).<Object>stream((talker, elements) -> {
                         elements.emit(new byte[] {'0'});
                         talker.turns.acquire();

@@ -38,8 +38,11 @@ public final class Engine {
             "io/mobula/serve/",
             "io/mobula/python/");
 
-    private static final Part RUNS = new Part("io/mobula/run/Decider.class", "io/mobula/run/revision.txt");
-    private static final Part SERVING = new Part("io/mobula/serve/Serve.class", "io/mobula/serve/revision.txt");
+    private static final String RUNS = "io/mobula/run/Decider.class";
+    private static final String SERVING = "io/mobula/serve/Serve.class";
+
+    /** Has a number that grows from release to release. Libraries without it count as 0. */
+    private static final String REVISION = "io/mobula/run/revision.txt";
 
     /** Releases without this class speak protocol version 1. */
     private static final String SINCE_PROTOCOL_2 = "io/mobula/serve/Autoscaling.class";
@@ -49,15 +52,6 @@ public final class Engine {
         OLDER,
         SAME,
         NEWER
-    }
-
-    /** A library with a revision: a number that grows from release to release. The first releases lack its file. */
-    private record Part(String marker, String revisionFile) {
-        int revision(List<CodeEntry> entries) throws IOException {
-            Optional<CodeEntry> entry = CodeEntry.firstWith(entries, marker);
-            Optional<byte[]> text = entry.isPresent() ? entry.get().read(revisionFile) : Optional.empty();
-            return text.isPresent() ? Integer.parseInt(new String(text.get(), US_ASCII).strip()) : 0;
-        }
     }
 
     private Engine() {}
@@ -74,24 +68,25 @@ public final class Engine {
 
     /** Whether the entry has the classes of runs or of serving. A fat jar may have them, too. */
     static boolean isIn(CodeEntry entry) {
-        return entry.url(RUNS.marker).isPresent() || entry.url(SERVING.marker).isPresent();
+        return entry.url(RUNS).isPresent() || entry.url(SERVING).isPresent();
     }
 
     /** Whether a driver with these libraries can no longer connect, even if the control log still lists it. */
     static boolean isTooOldToConnect(List<CodeEntry> job) {
-        return CodeEntry.firstWith(job, SERVING.marker)
+        return CodeEntry.firstWith(job, SERVING)
                 .filter(entry -> entry.url(SINCE_PROTOCOL_2).isEmpty())
                 .isPresent();
     }
 
     static Age age(List<CodeEntry> job, List<CodeEntry> node) throws IOException {
-        Age age = Age.SAME;
-        for (Part part : List.of(RUNS, SERVING)) {
-            if (CodeEntry.firstWith(job, part.marker).isEmpty()) continue;
-            int lead = part.revision(job) - part.revision(node);
-            if (lead > 0) return Age.NEWER;
-            if (lead < 0) age = Age.OLDER;
-        }
-        return age;
+        if (CodeEntry.firstWith(job, RUNS).isEmpty()) return Age.SAME;
+        int lead = revision(job) - revision(node);
+        return lead == 0 ? Age.SAME : lead > 0 ? Age.NEWER : Age.OLDER;
+    }
+
+    private static int revision(List<CodeEntry> entries) throws IOException {
+        Optional<CodeEntry> entry = CodeEntry.firstWith(entries, RUNS);
+        Optional<byte[]> text = entry.isPresent() ? entry.get().read(REVISION) : Optional.empty();
+        return text.isPresent() ? Integer.parseInt(new String(text.get(), US_ASCII).strip()) : 0;
     }
 }

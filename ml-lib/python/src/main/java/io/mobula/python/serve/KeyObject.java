@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The Python object of one key. The objects of all keys of a replica share its worker. */
-record KeyObject(ReplicaProcess process, String key, Map<?, ?> bodies, boolean hasHealthCheck)
+record KeyObject(ReplicaProcess process, String key, Map<String, RequestParts> parts, boolean hasHealthCheck)
         implements PythonObject, HealthCheck, AutoCloseable {
     @Override
-    public List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
-        return process.results(key, request, elements);
+    public List<Object> results(String call, String target, Object input, Consumer<Object> elements)
+            throws InterruptedException {
+        return process.results(key, call, target, input, elements);
     }
 
     @Override

@@ -11,8 +11,8 @@ public final class PickledCall {
 
     public static ActorCall<PythonModel, byte[]> of(String method, byte[] arguments) {
         return model -> {
-            List<byte[]> request = List.of(ReplicaProcess.head("PICKLED", method, List.of()), arguments);
-            return ((Media) ((PythonObject) model).results(request, _ -> {}).getFirst()).bytes();
+            List<Object> results = ((PythonObject) model).results(".call_with_pickle", method, arguments, _ -> {});
+            return ((Media) results.getFirst()).bytes();
         };
     }
 }

@@ -1,7 +1,5 @@
 package io.mobula.python.serve;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.Providers;
 import io.mobula.python.protocol.Asks;
@@ -10,18 +8,12 @@ import io.mobula.python.values.Received;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.WorkerLostException;
 import io.mobula.serve.HealthCheck;
-import io.mobula.serve.Media;
-import io.mobula.serve.WebResponse;
 import io.mobula.serve.http.RouteKey;
-import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.openapi.RouteSchema;
-import io.mobula.serve.replica.Json;
-import io.mobula.serve.replica.NoTurn;
 import io.mobula.serve.replica.RunningCalls;
 import io.mobula.serve.replica.RunningFactory;
 import io.mobula.serve.spi.KeyLoader;
 import io.mobula.serve.spi.ProcessOwner;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +21,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.util.RawValue;
 
 /** The worker of one replica. If it dies, each request and the health check throw {@code WorkerLostException}, which ends the replica as lost. */
 final class ReplicaProcess
@@ -37,7 +28,7 @@ final class ReplicaProcess
 
     private final PythonWorker worker;
     private final RunningCalls running;
-    private final Map<?, ?> bodies;
+    private final Map<String, RequestParts> parts;
     private final Map<?, ?> schemas;
     private final boolean hasHealthCheck;
     private volatile boolean closing;
@@ -47,7 +38,7 @@ final class ReplicaProcess
         worker = PythonWorker.startAlone(plan.source(), replica.variables());
         try {
             worker.keep("mobula._worker.replica:Replica", plan.target(), settings);
-            bodies = worker.call(Map.class, ".bodies");
+            parts = RequestParts.ofRoutes(worker.call(Map.class, ".parts"));
             schemas = worker.call(Map.class, ".schemas");
             hasHealthCheck = worker.call(Boolean.class, ".has_health_check");
             Consumer<String> loseReplica = Providers.get().actorLoss();
@@ -60,13 +51,14 @@ final class ReplicaProcess
 
     @Override
     public Object load(String key) throws InterruptedException {
-        var facts = new Fields(call(Asks.NONE, ".load", key));
-        return new KeyObject(this, key, facts.mapOf("bodies", String.class), facts.flag("hasHealthCheck"));
+        Fields facts = Replies.accepted(call(Asks.NONE, ".load", key));
+        return new KeyObject(
+                this, key, RequestParts.ofRoutes(facts.mapOf("parts", Object.class)), facts.flag("hasHealthCheck"));
     }
 
     @Override
-    public Map<?, ?> bodies() {
-        return bodies;
+    public Map<String, RequestParts> parts() {
+        return parts;
     }
 
     @Override
@@ -75,26 +67,18 @@ final class ReplicaProcess
                 .map(schema -> RULES.mapper().convertValue(schema, RouteSchema.class));
     }
 
-    /** The first piece of a request. */
-    static byte[] head(String style, String method, Object inputs) {
-        return Json.write(List.of(style, method, inputs));
-    }
-
     @Override
-    public List<Object> results(List<byte[]> request, Consumer<Object> elements) throws InterruptedException {
-        return results(null, request, elements);
+    public List<Object> results(String call, String target, Object input, Consumer<Object> elements)
+            throws InterruptedException {
+        return results(null, call, target, input, elements);
     }
 
     /** @param key null for the replica's only object */
-    List<Object> results(@Nullable String key, List<byte[]> request, Consumer<Object> elements)
+    List<Object> results(@Nullable String key, String call, String target, Object input, Consumer<Object> elements)
             throws InterruptedException {
-        var arguments = new ArrayList<@Nullable Object>(request);
-        arguments.addFirst(key);
         long beganNanos = System.nanoTime();
-        Received answer = call(
-                new Elements(elements), end -> running.leaveBehind(beganNanos, end), ".request", arguments.toArray());
-        if (answer.value() == null) throw new NoTurn();
-        return values(answer.as(List.class));
+        return Replies.results(
+                call(new Elements(elements), end -> running.leaveBehind(beganNanos, end), call, key, target, input));
     }
 
     private record Elements(Consumer<Object> elements) implements Asks {
@@ -105,8 +89,7 @@ final class ReplicaProcess
 
         @Override
         public void yielded(List<Received> element) {
-            elements.accept(
-                    values(element.stream().map(Received::value).toList()).getFirst());
+            elements.accept(Replies.result(new Fields(element.getFirst())));
         }
     }
 
@@ -124,9 +107,7 @@ final class ReplicaProcess
             Asks asks, Consumer<CompletableFuture<?>> leftBehind, String method, @Nullable Object... arguments)
             throws InterruptedException {
         try {
-            Received answer = worker.callBeside(asks, leftBehind, Received.class, method, arguments);
-            if (answer.value() instanceof String refusal) throw new BadRequest(refusal);
-            return answer;
+            return worker.callBeside(asks, leftBehind, Received.class, method, arguments);
         } catch (WorkerLostException lost) {
             throw new WorkerLostException(withoutPlace(lost.why()));
         }
@@ -135,33 +116,6 @@ final class ReplicaProcess
     /** The status of the deployment shows this text. The replica's output has the place of the crash. */
     private static String withoutPlace(String why) {
         return why.replaceFirst("(?s) in File \".*", "");
-    }
-
-    /** @param pieces the type and the bytes of each result */
-    private static List<Object> values(List<?> pieces) {
-        var values = new ArrayList<Object>();
-        for (int i = 0; i < pieces.size(); i += 2) {
-            String type = new String((byte[]) pieces.get(i), UTF_8);
-            var body = (byte[]) pieces.get(i + 1);
-            if (type.startsWith("{"))
-                values.add(RULES.mapper().readValue(type, ResponseHead.class).with(body));
-            else values.add(type.equals("JSON") ? new RawValue(new String(body, UTF_8)) : new Media(type, body));
-        }
-        return values;
-    }
-
-    /**
-     * A {@code mobula.WebResponse} without its body.
-     *
-     * @param headers each has a name and a value
-     */
-    record ResponseHead(int status, List<List<String>> headers, boolean hasBody) {
-
-        WebResponse with(byte[] body) {
-            WebResponse response = WebResponse.of(status);
-            for (List<String> header : headers) response = response.header(header.getFirst(), header.getLast());
-            return hasBody ? response.bytes(body) : response;
-        }
     }
 
     @Override

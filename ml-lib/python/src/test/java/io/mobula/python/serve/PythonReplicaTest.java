@@ -100,6 +100,10 @@ class PythonReplicaTest extends ServingFixture {
             /half    | application/json | "exit"       | 500 SystemExit: 3
             /half    | application/json | "nan"        | 500 TypeError: The answer cannot be written as JSON
             /half    | application/json | NaN          | 400 {error:Malformed JSON
+            /half    | application/json | null         | 400 {error:The body is null: send an input}
+            /half    | application/json | {"n":2,"n":4} | 400 {error:
+            /half    | application/json | {"n":1e999}  | 400 {error:
+            /letters | application/json | "x           | 400 {error:Malformed JSON
             /half    | text/plain       | 4            | 415 {error:This route takes application/json, not text/plain}
             /halves  | application/json | {"n": 4}     | 200 {half:2,of:1}
             /halves  | application/json | {"n":        | 400 {error:Malformed JSON

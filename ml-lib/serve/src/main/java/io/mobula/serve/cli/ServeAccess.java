@@ -15,7 +15,6 @@ import java.util.function.Function;
 
 /** The operations that {@code mobula serve} needs, and that the package of serving does not make public. */
 public interface ServeAccess {
-    /** Empty also if the controller is of another release. */
     Optional<RolloutDetails> rollout(String name);
 
     /** The model of each kept version of a deployment that has one, such as {@code delays@7}. */

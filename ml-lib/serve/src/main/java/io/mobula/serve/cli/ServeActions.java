@@ -83,7 +83,7 @@ public record ServeActions(Console console, ServeAccess access) {
                 .print(status.map(there -> access.text(there, remarks)).orElse("Nothing is served in this project.\n"));
     }
 
-    /** Of a version from an earlier release, only its registered model is known. */
+    /** Of a version without a label, only its registered model is known. */
     private Stream<String> versionLines(String name) {
         var lines = new TreeMap<Long, String>();
         access.models(name)

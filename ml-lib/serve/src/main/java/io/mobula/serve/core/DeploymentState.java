@@ -41,7 +41,7 @@ public record DeploymentState(
                 throw new IllegalArgumentException("a plan for " + replicas + " replicas");
         }
 
-        /** A plan without rules. Also reads snapshots of earlier releases. */
+        /** A plan without rules. */
         public Plan(long version, int replicas) {
             this(version, replicas, Optional.empty(), Optional.empty());
         }
@@ -51,28 +51,6 @@ public record DeploymentState(
             return scaling.map(rule -> new Plan(version, rule.clamp(to), scaling, errorLimit))
                     .orElse(this);
         }
-    }
-
-    /** Reads snapshots of earlier releases. */
-    DeploymentState(
-            String name,
-            Plan wanted,
-            Optional<Plan> served,
-            long deadlineNanos,
-            boolean removing,
-            Backoff backoff,
-            List<ReplicaState> replicas) {
-        this(
-                name,
-                wanted,
-                served,
-                deadlineNanos,
-                removing,
-                backoff,
-                replicas,
-                Optional.empty(),
-                Optional.empty(),
-                false);
     }
 
     public DeploymentState {

@@ -49,7 +49,7 @@ public final class ReplicaHealth {
     /** Stays once it is set, so that a replacement is not started again and again. */
     private Optional<String> wear = Optional.empty();
 
-    /** @param measured empty if the replica has not told them, as one of an earlier release */
+    /** @param measured empty if the replica has not answered in time */
     public void measured(Optional<Vitals> measured, long nowNanos) {
         vitals = measured;
         measuredNanos = nowNanos;

@@ -60,7 +60,16 @@ final class Rollout {
     /** The state before the first deploy of a name, which equals that after a removal. */
     static DeploymentState beforeFirst(FleetEvent.DeployAsked deploy) {
         return new DeploymentState(
-                deploy.deployment(), deploy.plan(), Optional.empty(), 0, true, Backoff.NONE, List.of());
+                deploy.deployment(),
+                deploy.plan(),
+                Optional.empty(),
+                0,
+                true,
+                Backoff.NONE,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     long nextReplica() {

@@ -3,7 +3,7 @@ package io.mobula.serve.core;
 /**
  * The key of a request, such as a session or the name of a model. Requests with equal keys prefer the same replica.
  *
- * <p>All processes must compute the same numbers, also those of different releases. So the hash must never change.
+ * <p>All processes must compute the same numbers.
  *
  * <p>Source: Thaler and Ravishankar, "Using Name-Based Mappings to Increase Hit Rates" (rendezvous hashing).
  */

@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Identifies a route of a deployment. Routing tables and calls to replicas have it as one text, because releases with only JSON routes read them, too.
+ * Identifies a route of a deployment.
  *
  * @param method such as {@code PUT}, or {@value #ANY}
- * @param path the path of its URL; a {@link PathTemplate} if the kind is {@linkplain Kind#isPacked packed}
+ * @param path the path of its URL; a {@link PathTemplate} if the kind {@linkplain Kind#hasTemplate has one}
  */
 public record RouteKey(Kind kind, String method, String path) {
     /** The method of a route that takes all methods. */
@@ -25,31 +25,25 @@ public record RouteKey(Kind kind, String method, String path) {
     private static final Pattern PARAMETER = Pattern.compile("/\\{\\w+(\\.\\.\\.)?}(/|$)");
     private static final Set<String> WITHOUT_BODY = Set.of("GET", "DELETE", "OPTIONS");
 
-    /** The part of a request that a replica gets as the input. */
+    /** Says which requests a route takes, and which of their headers its replica gets. */
     public enum Kind {
-        /** The body of a POST request, which is JSON. */
-        JSON(""),
-        /** The media type and the body of a POST request, as a {@link TypedBody}. */
-        MEDIA("POST "),
-        /** The query of a GET request. */
-        QUERY("GET "),
-        /** A {@link PackedRequest} with no other header than the media type. */
-        TYPED("typed "),
-        /** A {@link PackedRequest} with its headers. */
-        WHOLE("whole "),
+        /** POST requests with JSON. */
+        JSON,
+        /** POST requests with any media type. */
+        MEDIA,
+        /** GET requests, whose query is the input. */
+        QUERY,
+        /** Requests with another method, or with parameters in the path. */
+        TYPED,
+        /** Any request. The replica gets its headers. */
+        WHOLE,
         /** The same without the route's prefix, for a replica that is a server. */
-        SERVER("server "),
+        SERVER,
         /** The same with its whole path. Deployments share this route, and the request's model chooses among them. */
-        OPENAI("openai ");
+        OPENAI;
 
-        private final String prefix;
-
-        Kind(String prefix) {
-            this.prefix = prefix;
-        }
-
-        /** Whether replicas get a {@link PackedRequest}. Listeners before revision 6 do not know these kinds. */
-        public boolean isPacked() {
+        /** Whether the path may have parameters. The paths of the other kinds may be any text. */
+        public boolean hasTemplate() {
             return this == TYPED || this == WHOLE || isOfServer();
         }
 
@@ -119,21 +113,9 @@ public record RouteKey(Kind kind, String method, String path) {
         return this;
     }
 
-    /** Reads the result of {@link #text}. */
-    public static RouteKey parse(String text) {
-        for (Kind kind : List.of(Kind.TYPED, Kind.WHOLE, Kind.SERVER, Kind.OPENAI)) {
-            if (!text.startsWith(kind.prefix)) continue;
-            int space = text.indexOf(' ', kind.prefix.length());
-            return new RouteKey(kind, text.substring(kind.prefix.length(), space), text.substring(space + 1));
-        }
-        Kind kind = text.startsWith(Kind.QUERY.prefix)
-                ? Kind.QUERY
-                : text.startsWith(Kind.MEDIA.prefix) ? Kind.MEDIA : Kind.JSON;
-        return new RouteKey(kind, kind == Kind.QUERY ? "GET" : "POST", text.substring(kind.prefix.length()));
-    }
-
-    public String text() {
-        return kind.prefix + (kind.isPacked() ? method + " " : "") + path;
+    /** The name of the route in messages. */
+    public String name() {
+        return kind == Kind.JSON ? path : methodAndPath();
     }
 
     /** Such as {@code GET /search}. No two routes have the same. */
@@ -141,24 +123,17 @@ public record RouteKey(Kind kind, String method, String path) {
         return method + " " + path;
     }
 
-    /** The key under which a listener sends this request. If the request has a part that the route does not read, the replica gets that part too, and can refuse it. */
-    public RouteKey forRequest(Request request) {
-        boolean hasMore =
-                kind == Kind.JSON ? !request.query().isEmpty() : kind == Kind.QUERY && request.body().length > 0;
-        return hasMore && PathTemplate.isLiteral(path) ? new RouteKey(Kind.TYPED, method, path) : this;
-    }
-
-    /** Whether this route can answer requests that were sent under another key: by {@link #forRequest}, or for another version of the deployment. */
+    /** Whether this route can answer the requests for a route of another version of the deployment. */
     public boolean answers(RouteKey sent) {
         return methodAndPath().equals(sent.methodAndPath())
                 && (kind == sent.kind
-                        || ((kind.isPacked() || sent.kind.isPacked())
+                        || ((kind.hasTemplate() || sent.kind.hasTemplate())
                                 && !kind.isOfServer()
                                 && !sent.kind.isOfServer()));
     }
 
     public PathTemplate template() {
-        return kind.isPacked() ? PathTemplate.parse(path) : PathTemplate.literal(path);
+        return kind.hasTemplate() ? PathTemplate.parse(path) : PathTemplate.literal(path);
     }
 
     /** Whether the fields of a typed input come from the query, and not from the body. */
@@ -171,9 +146,8 @@ public record RouteKey(Kind kind, String method, String path) {
     }
 
     /** For a route that reads only the query. Without the filter in its body, a {@code DELETE} could delete too much. */
-    public static void refuseUnreadBody(WebRequest request) {
-        if (request.body().length > 0)
-            throw new BadRequest("This route reads no body. Send the parameters in the query");
+    public static void refuseUnreadBody(byte[] body) {
+        if (body.length > 0) throw new BadRequest("This route reads no body. Send the parameters in the query");
     }
 
     public boolean takes(String requestMethod) {
@@ -182,7 +156,8 @@ public record RouteKey(Kind kind, String method, String path) {
 
     /** Whether some request fits both routes of one deployment, and neither route is narrower than the other. */
     public boolean collidesWith(RouteKey other) {
-        if (!kind.isPacked() && !other.kind.isPacked()) return methodAndPath().equals(other.methodAndPath());
+        if (!kind.hasTemplate() && !other.kind.hasTemplate())
+            return methodAndPath().equals(other.methodAndPath());
         if (!path.startsWith("/") || !other.path.startsWith("/")) return false;
         if (template().isSameAs(other.template())) return method.equals(other.method);
         return (takes(other.method) || other.takes(method)) && template().collidesWith(other.template());
@@ -190,7 +165,7 @@ public record RouteKey(Kind kind, String method, String path) {
 
     /** Whether routes of two deployments claim the same paths. Their methods do not matter, because a path belongs to one deployment. */
     public boolean sharesPathWith(RouteKey other) {
-        if (!kind.isPacked() && !other.kind.isPacked()) return path.equals(other.path);
+        if (!kind.hasTemplate() && !other.kind.hasTemplate()) return path.equals(other.path);
         if (kind == Kind.OPENAI && other.kind == Kind.OPENAI) return false;
         return template().collidesWith(other.template());
     }

@@ -28,7 +28,7 @@ public final class Decisions {
         }
     }
 
-    /** By deployment. Not stored, because controllers of earlier releases must read the snapshot. */
+    /** By deployment. Not stored, so a restarted controller counts from zero. */
     private final Map<String, Faults> faults = new LinkedHashMap<>();
 
     private final Map<String, List<RolloutDetails.Decision>> byDeployment = new LinkedHashMap<>();

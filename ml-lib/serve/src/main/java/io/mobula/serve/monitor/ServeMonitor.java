@@ -3,8 +3,6 @@ package io.mobula.serve.monitor;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
-import io.mobula.api.error.CodeException;
-import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.Providers;
 import io.mobula.api.spi.Unlisted;
 import io.mobula.serve.http.Answer;
@@ -91,26 +89,18 @@ public record ServeMonitor(Mobula namespace) {
                 .flatMap(found -> found.call(c -> c.details(deployment)).get());
     }
 
-    /** The labels of a deployment's last versions, by their numbers. None if the controller is of an earlier release. */
+    /** The labels of a deployment's last versions, by their numbers. */
     public Map<Long, VersionLabel> labels(String deployment) {
-        try {
-            return controller()
-                    .map(found -> found.call(c -> c.labels(deployment)).get())
-                    .orElse(Map.of());
-        } catch (CodeException | TaskFailedException lacksTheMethod) {
-            return Map.of();
-        }
+        return controller()
+                .map(found -> found.call(c -> c.labels(deployment)).get())
+                .orElse(Map.of());
     }
 
-    /** The figures of the deployments that take OpenAI's API, by their names. None if the controller is of an earlier release. */
+    /** The figures of the deployments that take OpenAI's API, by their names. */
     public Map<String, TokenFigures> tokenFigures() {
-        try {
-            return controller()
-                    .map(found -> found.call(Controller::tokenFigures).get())
-                    .orElse(Map.of());
-        } catch (CodeException | TaskFailedException lacksTheMethod) {
-            return Map.of();
-        }
+        return controller()
+                .map(found -> found.call(Controller::tokenFigures).get())
+                .orElse(Map.of());
     }
 
     /**

@@ -21,8 +21,6 @@ import java.util.stream.Collectors;
 
 /** Writes the document of one deployment in OpenAPI 3.1. */
 public final class OpenApiDocument {
-    /** The path under which a listener asks a replica for the document. No route has it, because it does not begin with a slash. */
-    public static final String KEY = "openapi";
 
     static final String JSON = "application/json";
 

@@ -1,9 +1,8 @@
 package io.mobula.serve.replica;
 
 import io.mobula.serve.http.HeaderValue;
-import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.RouteKey;
-import io.mobula.serve.http.TypedBody;
+import io.mobula.serve.http.RouteRequest;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -48,22 +47,14 @@ public final class DecodingMemory {
         return () -> free.release(permits);
     }
 
-    /**
-     * Estimates the heap that the input of a route takes. A body that is not JSON is only copied.
-     *
-     * @param key the text of a {@link RouteKey}
-     */
-    public static long decodedBytes(String key, byte[] input, int length) {
+    /** Estimates the heap that the input of a route takes. A body that is not JSON is at most copied. */
+    public static long decodedBytes(RouteKey route, RouteRequest request) {
+        int length = request.body().length;
         if (length <= SMALL_BYTES) return 0;
-        RouteKey.Kind kind = RouteKey.parse(key).kind();
-        String type = switch (kind) {
-            case JSON, QUERY -> "application/json";
-            case MEDIA -> TypedBody.type(input);
-            case TYPED, WHOLE, SERVER, OPENAI ->
-                PackedRequest.head(input).header("Content-Type").orElse("application/json");
-        };
-        if (!HeaderValue.parse(type).isJson()) return 2L * length;
-        return decodedBytes(input, kind.isPacked() ? PackedRequest.bodyStart(input) : 0, length);
+        boolean isJson = request.contentType()
+                .map(type -> HeaderValue.parse(type).isJson())
+                .orElse(route.kind() != RouteKey.Kind.MEDIA);
+        return isJson ? decodedBytes(request.body(), length) : 2L * length;
     }
 
     /**
@@ -72,14 +63,11 @@ public final class DecodingMemory {
      * @param length the length of the JSON, which begins at the start of the array
      */
     public static long decodedBytes(byte[] json, int length) {
-        return length <= SMALL_BYTES ? 0 : decodedBytes(json, 0, length);
-    }
-
-    private static long decodedBytes(byte[] json, int start, int end) {
+        if (length <= SMALL_BYTES) return 0;
         long characters = 0;
         long values = 0;
         boolean inString = false;
-        for (int i = start; i < end; i++) {
+        for (int i = 0; i < length; i++) {
             byte c = json[i];
             if (inString) {
                 characters++;

@@ -9,6 +9,7 @@ import io.mobula.api.spi.SecretMask;
 import io.mobula.api.spi.Stacks;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.infer.BadRequest;
 import io.mobula.serve.util.RunningActor;
 import io.mobula.serve.util.Sneaky;
@@ -44,10 +45,8 @@ public final class Failures {
         if (e instanceof NoTurn || LostProcess.in(e).isPresent()) throw Sneaky.rethrown(e);
     }
 
-    /** @param key the text of a {@link RouteKey}, or another name for the route */
-    public static Answer of(String key, Throwable e) {
-        RouteKey parsed = RouteKey.parse(key);
-        String route = parsed.kind().isPacked() ? parsed.methodAndPath() : key;
+    /** @param route its name in the log */
+    public static Answer of(String route, Throwable e) {
         if (e instanceof BadRequest refused) return Answer.error(400, masked(String.valueOf(refused.getMessage())));
         if (e instanceof WrongMediaType refused) return Answer.error(415, String.valueOf(refused.getMessage()));
         if (e instanceof InterruptedException) {
@@ -76,13 +75,13 @@ public final class Failures {
     }
 
     /** The answer to a client whose request made the user's code fail. */
-    public static Answer of(String path, RouteInput type, byte[] body, Throwable thrown) {
+    public static Answer of(RouteKey route, RouteInput type, RouteRequest request, Throwable thrown) {
         rethrowIfLost(thrown);
         return thrown instanceof NullPointerException e
-                ? type.missing(e, body)
+                ? type.missing(e, request)
                         .map(refused -> Answer.error(400, String.valueOf(refused.getMessage())))
-                        .orElseGet(() -> of(path, e))
-                : of(path, thrown);
+                        .orElseGet(() -> of(route.name(), e))
+                : of(route.name(), thrown);
     }
 
     /** Names the replica by its actor's id, a hash. Its name would tell any client the deployment and how many replicas have started. */

@@ -16,6 +16,10 @@ public final class Json {
         ThisProgram.resetAtEachEnd(RULES.mapper()::clearCaches);
     }
 
+    /** A result that is already JSON. {@link #write} returns its bytes. */
+    @SuppressWarnings("ArrayRecordComponent") // bytes are handed over, never compared
+    public record Written(byte[] bytes) {}
+
     private Json() {}
 
     /** See {@link Jackson2Annotations}. */
@@ -30,6 +34,7 @@ public final class Json {
      * <p>Failure: {@code IllegalStateException} if JSON cannot represent the value; the message names the field.
      */
     public static byte[] write(@Nullable Object value) {
+        if (value instanceof Written(byte[] bytes)) return bytes;
         try {
             return RULES.write(value);
         } catch (JacksonException e) {

@@ -9,7 +9,7 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
 /** Converts the JSON of a request to the input of a route. */
-public final class JsonInput implements RouteInput {
+public final class JsonInput {
     private final Class<?> type;
     private final JsonBinder binder;
 
@@ -23,7 +23,6 @@ public final class JsonInput implements RouteInput {
      *
      * <p>Failure: {@link BadRequest} with the position of malformed JSON, or with the field that has a wrong value.
      */
-    @Override
     public Object read(byte[] body) {
         if (isBlank(body)) throw new BadRequest("The body is empty: send an input as JSON");
         try {
@@ -48,7 +47,6 @@ public final class JsonInput implements RouteInput {
         }
     }
 
-    @Override
     public Optional<BadRequest> missing(NullPointerException thrown, byte[] body) {
         return MissingFields.explaining(thrown, type, body).map(BadRequest::new);
     }

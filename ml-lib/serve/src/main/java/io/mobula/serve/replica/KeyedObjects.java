@@ -69,9 +69,8 @@ public final class KeyedObjects implements HealthCheck, ScalingMetric, ProcessOw
     /** The object on which the call of this thread runs: that of its key, or else {@code user} itself. */
     public static Object resolve(Object user) throws InterruptedException {
         if (!(user instanceof KeyedObjects)) return user;
-        return CURRENT.orElseThrow(() -> new BadRequest(
-                        "The request has no key, but the deployment has an object for each key. If the deployment"
-                                + " reads a key from its requests, this one came from an earlier release of Mobula"))
+        return CURRENT.orElseThrow(
+                        () -> new BadRequest("The request has no key, but the deployment has an object for each key"))
                 .object();
     }
 

@@ -1,6 +1,6 @@
 package io.mobula.serve.replica;
 
-import io.mobula.serve.WebRequest;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.infer.BadRequest;
 import java.io.ByteArrayOutputStream;
 import java.util.Map;
@@ -18,12 +18,12 @@ final class PathFields {
     private PathFields() {}
 
     /** The parameters go to the end of the object, so that errors name the places that the client knows. A body that is no object is returned unchanged, and its reader refuses it. */
-    static byte[] addedToBody(WebRequest request) {
+    static byte[] addedToBody(Map<String, String> parameters, RouteRequest request) {
         byte[] body = request.body();
-        if (body.length == 0) return Json.write(request.pathParameters());
-        WrongMediaType.requireJson(request.header("Content-Type"));
-        if (request.pathParameters().isEmpty()) return body;
-        Map<String, String> added = new TreeMap<>(request.pathParameters());
+        if (body.length == 0) return Json.write(parameters);
+        WrongMediaType.requireJson(request.contentType());
+        if (parameters.isEmpty()) return body;
+        Map<String, String> added = new TreeMap<>(parameters);
         boolean hasFields = false;
         long end;
         try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), body)) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Converts the query of a GET request to the input of a route, by the rules for JSON: each parameter is a field with a text. */
-public final class QueryInput implements RouteInput {
+public final class QueryInput {
     private final JsonInput json;
     private final boolean isMap;
 
@@ -23,7 +23,6 @@ public final class QueryInput implements RouteInput {
         this.lists = MissingFields.lists(type);
     }
 
-    @Override
     public Object read(byte[] query) {
         return read(query, Map.of());
     }
@@ -35,11 +34,6 @@ public final class QueryInput implements RouteInput {
         } catch (BadRequest misfit) {
             throw reworded(misfit);
         }
-    }
-
-    @Override
-    public Optional<BadRequest> missing(NullPointerException thrown, byte[] query) {
-        return missing(thrown, query, Map.of());
     }
 
     Optional<BadRequest> missing(NullPointerException thrown, byte[] query, Map<String, String> ofPath) {

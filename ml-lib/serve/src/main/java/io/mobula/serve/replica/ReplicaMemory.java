@@ -1,7 +1,6 @@
 package io.mobula.serve.replica;
 
 import io.mobula.api.resource.Bytes;
-import io.mobula.api.spi.MobulaProvider.MemoryUse;
 import io.mobula.api.spi.Providers;
 import io.mobula.serve.core.Vitals;
 import io.mobula.serve.spi.ProcessOwner;
@@ -30,8 +29,8 @@ public final class ReplicaMemory {
         gauge = pid.isPresent() ? () -> ofProcess(pid.getAsLong()) : new LiveHeap(maxBytes)::measure;
         update();
         if (pid.isEmpty() || maxBytes.isEmpty()) return;
-        long usedBytes = last.orElseThrow(() ->
-                        new IllegalStateException("maxMemory needs a node with Linux and this release. Leave it out"))
+        long usedBytes = last.orElseThrow(
+                        () -> new IllegalStateException("maxMemory needs a node with Linux. Leave it out"))
                 .usedBytes();
         if (usedBytes > maxBytes.get())
             throw new IllegalStateException("The replica takes " + (usedBytes >> 20)
@@ -56,12 +55,8 @@ public final class ReplicaMemory {
 
     /** One measurement of a process with its descendants. Empty if the node cannot take it. */
     public static Optional<Vitals.Memory> ofProcess(long pid) {
-        try {
-            MemoryUse use = Providers.get().memoryOf(pid).orElse(null);
-            if (use == null) return Optional.empty();
-            return Optional.of(new Vitals.Memory(use.usedBytes(), use.usedBytes(), use.freeBytes(), use.totalBytes()));
-        } catch (NoSuchMethodError nodeOfEarlierRelease) {
-            return Optional.empty();
-        }
+        return Providers.get()
+                .memoryOf(pid)
+                .map(use -> new Vitals.Memory(use.usedBytes(), use.usedBytes(), use.freeBytes(), use.totalBytes()));
     }
 }

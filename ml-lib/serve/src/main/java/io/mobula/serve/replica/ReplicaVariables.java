@@ -32,7 +32,7 @@ public final class ReplicaVariables {
      * The variables for the process of each replica; none if replicas share their process. Warns once of those that only
      * {@link ReplicaContext} will show.
      *
-     * <p>Failure: {@code ValueException} if a secret is missing, {@code ConnectionException} if the cluster is too old.
+     * <p>Failure: {@code ValueException} if a secret is missing.
      */
     public static Map<String, String> ofProcesses(Mobula mobula, String deployment, Map<String, String> all) {
         if (all.isEmpty()) return Map.of();

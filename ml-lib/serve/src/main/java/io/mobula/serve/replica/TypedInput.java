@@ -3,79 +3,89 @@ package io.mobula.serve.replica;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.mobula.run.exec.JsonShape;
-import io.mobula.serve.Form;
-import io.mobula.serve.Media;
-import io.mobula.serve.WebRequest;
-import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.infer.BadRequest;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Converts a packed request to the user's type: the parameters of the path are fields of the input, beside those of the query or of the JSON body. */
+/** Converts a request to the user's type: the parameters of the path are fields of the input, beside those of the query or of the JSON body. */
 final class TypedInput implements RouteInput {
-    private final boolean readsQuery;
-    private final QueryInput query;
+    /** @param takesAll whether the type is a map, which declares no fields */
+    private record Fields(Set<String> declared, boolean takesAll) {
+        static Fields of(Class<?> type) {
+            JsonShape shape = JsonShape.ofInput(type);
+            JsonShape.Node root = Objects.requireNonNull(shape.types().get(shape.root()));
+            Set<String> declared = switch (root.kind()) {
+                case OBJECT -> root.parts().keySet();
+                case ANY ->
+                    type == Object.class ? Set.of() : MissingFields.fields(type).keySet();
+                case MAP, SCALAR, ENUM, LIST -> Set.of();
+            };
+            return new Fields(declared, type == Object.class || root.kind() == JsonShape.Kind.MAP);
+        }
+    }
+
+    private final RouteKey key;
+    private final Class<?> type;
     private final JsonInput json;
 
-    /** The parameters of the path for which the input has a field. The others only choose the route. */
-    private final List<String> names;
+    /** Null if the input comes from the body. */
+    private final @Nullable QueryInput query;
 
-    /** Empty for a map. */
-    private final Set<String> declaredFields;
+    /** Null until a request needs them. Most routes never do, and their analysis would delay the replica's start. */
+    private volatile @Nullable Fields fields;
 
-    private TypedInput(RouteKey key, Class<?> type) {
-        this.readsQuery = key.readsQuery();
-        this.query = new QueryInput(type);
+    TypedInput(RouteKey key, Class<?> type) {
+        this.key = key;
+        this.type = type;
         this.json = new JsonInput(type);
-        JsonShape shape = JsonShape.ofInput(type);
-        JsonShape.Node root = Objects.requireNonNull(shape.types().get(shape.root()));
-        this.declaredFields = switch (root.kind()) {
-            case OBJECT -> root.parts().keySet();
-            case ANY ->
-                type == Object.class ? Set.of() : MissingFields.fields(type).keySet();
-            case MAP, SCALAR, ENUM, LIST -> Set.of();
-        };
-        boolean takesAll = type == Object.class || root.kind() == JsonShape.Kind.MAP;
-        this.names = key.template().names().stream()
-                .filter(name -> takesAll || declaredFields.contains(name))
-                .toList();
+        this.query = key.readsQuery() ? new QueryInput(type) : null;
     }
 
-    private WebRequest unpack(byte[] packed) {
-        WebRequest request = PackedRequest.unpack(packed);
-        if (request.pathParameters().size() == names.size()) return request;
-        return request.withPathParameters(
-                names.stream().collect(Collectors.toMap(name -> name, request::pathParameter)));
-    }
-
-    static RouteInput of(RouteKey key, Class<?> type) {
-        if (type == Media.class) return packed -> PackedRequest.unpack(packed).media();
-        if (type == Form.class) return packed -> PackedRequest.unpack(packed).form();
-        return new TypedInput(key, type);
+    private Fields fields() {
+        Fields known = fields;
+        if (known == null) fields = known = Fields.of(type);
+        return known;
     }
 
     @Override
-    public Object read(byte[] packed) {
-        WebRequest request = unpack(packed);
-        byte[] rawQuery = request.rawQuery().getBytes(ISO_8859_1);
-        if (readsQuery) {
-            RouteKey.refuseUnreadBody(request);
-            return query.read(rawQuery, request.pathParameters());
+    public Object read(RouteRequest request) {
+        if (query != null) {
+            RouteKey.refuseUnreadBody(request.body());
+            return query.read(rawQuery(request), pathFields(request));
         }
-        byte[] body = PathFields.addedToBody(request);
+        byte[] body = bodyWithPathFields(request);
         Object input = json.read(body);
-        if (rawQuery.length > 0) UnreadQuery.check(rawQuery, body, declaredFields);
+        if (!request.query().isEmpty()) UnreadQuery.check(rawQuery(request), body, fields().declared);
         return input;
     }
 
     @Override
-    public Optional<BadRequest> missing(NullPointerException thrown, byte[] packed) {
-        WebRequest request = unpack(packed);
-        if (readsQuery) return query.missing(thrown, request.rawQuery().getBytes(ISO_8859_1), request.pathParameters());
-        return json.missing(thrown, PathFields.addedToBody(request));
+    public Optional<BadRequest> missing(NullPointerException thrown, RouteRequest request) {
+        if (query != null) return query.missing(thrown, rawQuery(request), pathFields(request));
+        return json.missing(thrown, bodyWithPathFields(request));
+    }
+
+    private static byte[] rawQuery(RouteRequest request) {
+        return request.query().getBytes(ISO_8859_1);
+    }
+
+    private byte[] bodyWithPathFields(RouteRequest request) {
+        if (key.kind() == RouteKey.Kind.JSON && request.query().isEmpty()) return request.body();
+        return PathFields.addedToBody(pathFields(request), request);
+    }
+
+    /** The parameters of the path for which the input has a field. The others only choose the route. */
+    private Map<String, String> pathFields(RouteRequest request) {
+        var taken = new HashMap<String, String>();
+        for (RouteRequest.Field parameter : request.pathParameters())
+            if (fields().takesAll || fields().declared.contains(parameter.name()))
+                taken.put(parameter.name(), parameter.value());
+        return taken;
     }
 }

@@ -1,11 +1,7 @@
 package io.mobula.serve.routing;
 
 import io.mobula.serve.core.RoutingKey;
-import io.mobula.serve.grpc.ModelMessages;
-import io.mobula.serve.http.Answer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -35,23 +31,5 @@ public record Demands(Optional<String> version, Optional<Duration> timeout, Opti
     /** The shorter one of the client's time limit and another. */
     public Duration limit(Duration other) {
         return timeout.filter(own -> own.compareTo(other) < 0).orElse(other);
-    }
-
-    /**
-     * Replaces an answer that another version has given. This can happen while the controller cannot tell the versions
-     * of the replicas: it restarts, or is of an earlier release.
-     */
-    public Answer checked(String model, Answer answer) {
-        if (version.isEmpty() || answer.status() != 200 || isOfVersion(model, version.get(), answer)) return answer;
-        return Answer.unavailable("Model \"" + model + "\" is being updated, and the request has reached another"
-                + " version than " + version.get() + ". Send it again");
-    }
-
-    private static boolean isOfVersion(String model, String version, Answer answer) {
-        if (answer.contentType().equals(ModelMessages.MEDIA_TYPE))
-            return ModelMessages.model(answer.body()).version().equals(version);
-        byte[] start = ("{\"model_name\":\"" + model + "\",\"model_version\":\"" + version + "\"")
-                .getBytes(StandardCharsets.UTF_8);
-        return Arrays.mismatch(start, answer.body()) == start.length;
     }
 }

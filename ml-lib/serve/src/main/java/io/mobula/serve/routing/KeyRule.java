@@ -17,29 +17,6 @@ public record KeyRule(Optional<KeySource> source, boolean objectPerKey) {
     public static final KeyRule NONE = new KeyRule(Optional.empty(), false);
 
     private static final int MAX_KEY_BYTES = 1_024;
-    private static final String PREFIX = "keys ";
-    private static final String PER_KEY = "own";
-
-    /** Whether a text comes from {@link #toText}. No key of a route begins like it. */
-    public static boolean isText(String text) {
-        return text.startsWith(PREFIX);
-    }
-
-    /** The form in which routing tables and the controller's snapshot have the rule, such as {@code keys shared HEADER X-Session}. */
-    public String toText() {
-        return PREFIX
-                + (objectPerKey ? PER_KEY : "shared")
-                + source.map(where -> " " + where.part() + " " + where.name()).orElse("");
-    }
-
-    public static KeyRule parse(String text) {
-        String[] words = text.split(" ", 4);
-        return new KeyRule(
-                words.length < 4
-                        ? Optional.empty()
-                        : Optional.of(new KeySource(KeySource.Part.valueOf(words[2]), words[3])),
-                words[1].equals(PER_KEY));
-    }
 
     /** Says why a text cannot be a key, as the end of a sentence; empty if it can. */
     public static Optional<String> problem(String key) {

@@ -31,7 +31,8 @@ public record RequestCipher(UnaryOperator<byte[]> bytes, UnaryOperator<String> t
                 bytes.apply(request.input()),
                 request.key().map(texts),
                 request.timeout(),
-                request.atMostOnce());
+                request.atMostOnce(),
+                request.head().map(head -> new SubmittedRequest.Head(head.route(), texts.apply(head.request()))));
     }
 
     public Answer apply(Answer answer) {

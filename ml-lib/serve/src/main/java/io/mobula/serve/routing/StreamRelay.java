@@ -9,6 +9,7 @@ import io.mobula.api.spi.SubmitLimit;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Chunks;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.http.StreamHead;
 import io.mobula.serve.replica.Failures;
 import java.io.IOException;
@@ -73,7 +74,7 @@ public final class StreamRelay implements Relay {
         }
     }
 
-    private final byte[] body;
+    private final RouteRequest request;
     private final Format format;
     private final Duration timeout;
     private final Duration heartbeat;
@@ -93,16 +94,20 @@ public final class StreamRelay implements Relay {
      * @param client begins the answer with this head
      */
     public StreamRelay(
-            byte[] body, Format format, Duration timeout, Duration heartbeat, Function<Answer, Chunks> client) {
+            RouteRequest request,
+            Format format,
+            Duration timeout,
+            Duration heartbeat,
+            Function<Answer, Chunks> client) {
         this.heartbeat = heartbeat;
-        this.body = body;
+        this.request = request;
         this.format = format;
         this.timeout = timeout;
         this.client = client;
     }
 
-    public byte[] body() {
-        return body;
+    public RouteRequest request() {
+        return request;
     }
 
     @Override
@@ -112,7 +117,7 @@ public final class StreamRelay implements Relay {
 
     @Override
     public StreamRelay withoutClient() {
-        return new StreamRelay(body, format, timeout, heartbeat, _ -> Chunks.DROPPED);
+        return new StreamRelay(request, format, timeout, heartbeat, _ -> Chunks.DROPPED);
     }
 
     /** Relays the stream of one call. Its result is the {@link Answer} for the client. */

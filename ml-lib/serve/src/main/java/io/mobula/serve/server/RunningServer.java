@@ -7,7 +7,7 @@ import io.mobula.serve.HealthCheck;
 import io.mobula.serve.ScalingMetric;
 import io.mobula.serve.Server;
 import io.mobula.serve.http.Answer;
-import io.mobula.serve.http.PackedRequest;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.openai.TokenMeter;
 import io.mobula.serve.replica.Failures;
@@ -121,11 +121,11 @@ public final class RunningServer implements Server.Running, HealthCheck, Scaling
     /**
      * Sends a request to the server. A long answer is emitted as a {@link io.mobula.serve.http.StreamHead} and parts of the type {@code byte[]}.
      *
-     * @param packed a {@link PackedRequest}
      * @param socket identifies a WebSocket for {@link #sendToSocket}
      */
-    public Ending forward(Forwarding how, byte[] packed, long socket, Emitter<Object> out) throws InterruptedException {
-        var request = new ForwardedRequest(how, PackedRequest.unpack(packed), port(), tokens, out);
+    public Ending forward(Forwarding how, RouteRequest sent, long socket, Emitter<Object> out)
+            throws InterruptedException {
+        var request = new ForwardedRequest(how, sent.toWebRequest(), port(), tokens, out);
         try {
             ServerConnection connection = send(request);
             try {

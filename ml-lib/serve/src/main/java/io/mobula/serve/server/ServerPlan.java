@@ -29,18 +29,6 @@ public record ServerPlan(
         Duration startLimit,
         boolean mayRepeat,
         @AddedField Optional<Bytes> sharedMemory) {
-    /** Reads the deployments of earlier releases, which have no size of shared memory. */
-    public ServerPlan(
-            List<String> words,
-            Optional<String> image,
-            Optional<String> health,
-            List<String> gauges,
-            boolean isOpenAi,
-            Resources resources,
-            Duration startLimit,
-            boolean mayRepeat) {
-        this(words, image, health, gauges, isOpenAi, resources, startLimit, mayRepeat, Optional.empty());
-    }
 
     public ActorFactory<Server.Running> factory() {
         return this::start;

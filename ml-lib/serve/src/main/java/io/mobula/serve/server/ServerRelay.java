@@ -9,6 +9,7 @@ import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.Chunks;
 import io.mobula.serve.http.Exchange;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
 import io.mobula.serve.http.StreamHead;
 import io.mobula.serve.http.Tunnel;
 import io.mobula.serve.openai.OpenAiErrors;
@@ -40,7 +41,7 @@ public final class ServerRelay implements Relay {
     private static final int MAX_COLLECTED_BYTES = 16 << 20;
 
     private final Forwarding how;
-    private final byte[] request;
+    private final RouteRequest request;
     private final Duration timeout;
 
     /** Empty for the request of a shadow, and for a submitted one. */
@@ -51,11 +52,8 @@ public final class ServerRelay implements Relay {
     private volatile boolean begun;
     private volatile boolean cancelled;
 
-    /**
-     * @param request a {@link io.mobula.serve.http.PackedRequest}
-     * @param timeout the longest pause within an answer. A WebSocket may be silent for longer
-     */
-    ServerRelay(Forwarding how, byte[] request, Duration timeout, Optional<Exchange> client, boolean collects) {
+    /** @param timeout the longest pause within an answer. A WebSocket may be silent for longer */
+    ServerRelay(Forwarding how, RouteRequest request, Duration timeout, Optional<Exchange> client, boolean collects) {
         this.how = how;
         this.request = request;
         this.timeout = timeout;
@@ -64,7 +62,7 @@ public final class ServerRelay implements Relay {
     }
 
     /** A relay whose result is the whole answer. No client sees a part of it, so its request can be repeated until its end. */
-    public static ServerRelay collecting(RouteKey route, byte[] request, Duration timeout) {
+    public static ServerRelay collecting(RouteKey route, RouteRequest request, Duration timeout) {
         return new ServerRelay(Forwarding.of(route), request, timeout, Optional.empty(), true);
     }
 
@@ -76,7 +74,7 @@ public final class ServerRelay implements Relay {
         return how;
     }
 
-    public byte[] request() {
+    public RouteRequest request() {
         return request;
     }
 

@@ -1,10 +1,10 @@
 package io.mobula.serve.server;
 
 import io.mobula.serve.http.Exchange;
-import io.mobula.serve.http.PackedRequest;
 import io.mobula.serve.http.Request;
 import io.mobula.serve.http.RequestTarget;
 import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -25,17 +25,17 @@ public record ServerRequests(RouteKey route, Predicate<String> passes) {
 
     public ServerRelay relay(Request request, Exchange exchange, Duration timeout) {
         Forwarding how = asksForWebSocket(request) ? Forwarding.WEBSOCKET : Forwarding.of(route);
-        return new ServerRelay(how, pack(request, exchange), timeout, Optional.of(exchange), false);
+        return new ServerRelay(how, forServer(request, exchange), timeout, Optional.of(exchange), false);
     }
 
-    /** The bytes of a submitted request. Empty for a WebSocket and for HEAD, whose answers would not fit a later GET. */
-    public Optional<byte[]> submitted(Request request, Exchange exchange) {
+    /** The request that a run stores. Empty for a WebSocket and for HEAD, whose answers would not fit a later GET. */
+    public Optional<RouteRequest> submitted(Request request, Exchange exchange) {
         if (asksForWebSocket(request) || request.sentMethod().equals("HEAD")) return Optional.empty();
         request.headers().remove(HttpHeaderNames.ACCEPT_ENCODING); // another client may fetch the answer
-        return Optional.of(pack(request, exchange));
+        return Optional.of(forServer(request, exchange));
     }
 
-    private byte[] pack(Request request, Exchange exchange) {
+    private RouteRequest forServer(Request request, Exchange exchange) {
         String prefix = route.kind() == RouteKey.Kind.OPENAI
                 ? ""
                 : route.path().substring(0, route.path().lastIndexOf('/'));
@@ -55,7 +55,7 @@ public record ServerRequests(RouteKey route, Predicate<String> passes) {
                 Map.of(),
                 headers,
                 request.body());
-        return PackedRequest.pack(inner, passes);
+        return RouteRequest.of(inner, passes);
     }
 
     private static boolean asksForWebSocket(Request request) {

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.serve.http.PackedRequest;
+import io.mobula.serve.WebRequest;
 import io.mobula.serve.http.Request;
+import io.mobula.serve.http.RouteKey;
+import io.mobula.serve.http.RouteRequest;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
@@ -32,8 +34,8 @@ class DecodingMemoryTest {
     void aQuotationMarkInAHeaderDoesNotMakeTheBodyAText() {
         byte[] numbers = ("[" + "1,".repeat(MIB) + "1]").getBytes(StandardCharsets.UTF_8);
         var request = new Request("PUT", "/a", "", new DefaultHttpHeaders().add("X-A", "\""), numbers);
-        byte[] packed = PackedRequest.pack(request, _ -> true);
-        assertEquals(24L * (MIB + 1), DecodingMemory.decodedBytes("whole PUT /a", packed, packed.length));
+        var route = RouteKey.of("PUT /a", WebRequest.class);
+        assertEquals(24L * (MIB + 1), DecodingMemory.decodedBytes(route, RouteRequest.of(request, _ -> true)));
     }
 
     @Test

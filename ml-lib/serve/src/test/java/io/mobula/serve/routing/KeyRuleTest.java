@@ -64,16 +64,4 @@ class KeyRuleTest {
         assertEquals("is longer than 1024 bytes", keyOf(Part.HEADER, "я".repeat(513)));
         assertEquals("is longer than 1024 bytes", keyOf(Part.FIELD, "{\"k\":\"" + "a".repeat(1 << 20) + "\"}"));
     }
-
-    @ParameterizedTest
-    @CsvSource({
-        "keys own",
-        "keys shared HEADER X-Session",
-        "keys own FIELD first name",
-        "keys own PATH a",
-        "keys shared QUERY q"
-    })
-    void readsTheTextsThatControllersHaveStored(String text) {
-        assertEquals(text, KeyRule.parse(text).toText());
-    }
 }

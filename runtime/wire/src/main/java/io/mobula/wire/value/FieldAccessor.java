@@ -87,7 +87,11 @@ final class FieldAccessor {
     }
 
     String description() {
-        return name + ":" + type.getName() + ";";
+        return description(name, type.getName());
+    }
+
+    static String description(String name, String typeName) {
+        return name + ":" + typeName + ";";
     }
 
     Unshippable locate(Unshippable refusal) {

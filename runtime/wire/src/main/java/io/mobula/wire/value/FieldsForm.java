@@ -60,7 +60,8 @@ abstract class FieldsForm extends Form {
 
     /** The form that reads values of an earlier version of this class, if the class can still be made from them. */
     Optional<FieldsForm> earlier(int earlierFingerprint) {
-        if (earlierFingerprint != withoutAdded.fingerprint()) return Optional.empty();
+        if (earlierFingerprint != withoutAdded.fingerprint())
+            return StoredRecordForm.withFingerprint(this, earlierFingerprint);
         FieldsForm reader = readerWithoutAdded;
         if (reader == null)
             readerWithoutAdded = reader = reading(withoutAdded.fieldList().fields());

@@ -59,8 +59,8 @@ final class RecordForm extends FieldsForm {
 
     @Override
     Optional<FieldsForm> earlier(int earlierFingerprint) {
-        Optional<FieldsForm> withoutAdded = super.earlier(earlierFingerprint);
-        if (withoutAdded.isPresent()) return withoutAdded;
+        Optional<FieldsForm> declared = super.earlier(earlierFingerprint);
+        if (declared.isPresent()) return declared;
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             FieldAccessor[] taken = matchingComponents(constructor.getParameterTypes());
             if (taken.length == 0) continue;
