@@ -69,7 +69,9 @@ final class SuppliedLibraries {
         List<CodeEntry> nodeEngine = openAll(Engine::isJar);
         if (nodeEngine.stream().noneMatch(Engine::isIn)) return;
         Engine.Age age = Engine.age(entries, nodeEngine);
-        boolean driverNeedsIt = driver == Driver.RUNS_SHIPPED_ENGINE && !Engine.isTooOldToConnect(entries);
+        // A driver with older libraries cannot connect, even if the control log still lists it.
+        boolean driverNeedsIt =
+                driver == Driver.RUNS_SHIPPED_ENGINE && age != Engine.Age.OLDER && !Engine.isTooOldToConnect(entries);
         if (engineIsLost || (age != Engine.Age.NEWER && !driverNeedsIt)) replaceEngine(engineJars, nodeEngine);
         else if (age != Engine.Age.SAME) return; // another release keeps the libraries that it was built with
         addLibraries();

@@ -77,9 +77,9 @@ class SuppliedLibrariesTest {
     }
 
     @Test
-    void aRunningProgramOfAnEarlierReleaseKeepsItsOwn() throws IOException {
-        ship(jar("mobula-ml-1.jar", Map.of(DECIDER, "job")));
-        assertEquals(List.of("job", "none", "none"), sources(manifest(), DECIDER, SERVE, NETTY));
+    void aListedProgramWithOlderLibrariesCountsAsEnded() throws IOException {
+        ship(jar("mobula-ml-1.jar", Map.of(DECIDER, "job", REVISION, "1")));
+        assertEquals(List.of("node", "node", "node"), sources(manifest(), DECIDER, SERVE, NETTY));
     }
 
     @Test
