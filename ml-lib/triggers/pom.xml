@@ -30,7 +30,7 @@
       <version>${version.angus-mail}</version>
     </dependency>
     <dependency>
-      <!-- Only the SDK's signer: its S3 client always reads the profiles of the user (ADR 65). -->
+      <!-- Only the SDK's signer: its S3 client always reads the profiles of the user (ADR 99). -->
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>http-auth-aws</artifactId>
       <version>${version.awssdk}</version>
