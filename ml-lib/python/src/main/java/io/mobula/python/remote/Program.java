@@ -49,18 +49,6 @@ public record Program(
         @AddedField boolean followsFiles,
         @AddedField Optional<String> installation)
         implements ProgramSource {
-    /** The form that nodes of release {@code bab90e384} send. */
-    public Program(
-            String id,
-            String namespace,
-            String interpreter,
-            String python,
-            String folder,
-            Optional<PackedProject> project,
-            Map<String, String> variables) {
-        this(id, namespace, interpreter, python, folder, project, variables, false, Optional.empty());
-    }
-
     Program with(Map<String, String> more) {
         if (more.isEmpty()) return this;
         var all = new HashMap<>(variables);
