@@ -31,9 +31,10 @@ class CachedResultsTest {
     private Trace trace;
 
     @BeforeEach
-    void connect() {
+    void connect() throws IOException {
         mobula = connect("first");
-        trace = Trace.in(folder);
+        // Steps name the trace's folder. A journal inside it would count as the output of a slow step.
+        trace = Trace.in(Files.createDirectories(folder.resolve("effects")));
     }
 
     private Mobula connect(String journal) {
