@@ -93,7 +93,7 @@ def test_a_cache_is_inherited_until_it_is_turned_off(java, run, off):
 def test_options_add_up_and_leave_the_earlier_steps_object_alone(java, run):
     run(
         "slow = w.options(retry=5, timeout=timedelta(hours=1), retry_delay=0.25, where='zone=a')\n"
-        "large = slow.options(retries=0, cpus=2, gpus=0.5, memory_bytes=9, resources={'x': 1}, concurrency=3)\n"
+        "large = slow.options(retry=0, cpus=2, gpus=0.5, memory_bytes=9, resources={'x': 1}, concurrency=3)\n"
         "large.map('a', [], add)\n"
         "slow.task('b', add)\n"
         "w.task('c', add)"
@@ -178,8 +178,7 @@ def test_a_failed_step_that_is_not_caught_ends_the_run_with_the_exception_of_jav
     ("body", "message"),
     [
         ("w.options(concurrency=2).task('a', add)", "concurrency, which only a map can use"),
-        ("w.options(retry=1, retries=2)", "Give only retry"),
-        ("w.options(retries=1).sleep('a', 1)", "The sleep a has options"),
+        ("w.options(retry=1).sleep('a', 1)", "The sleep a has options"),
         ("w.map('a', {1, 2}, add)", "are a set, whose order differs"),
         ("w.task('a', inner, 1)", "Call it with `w` as its first argument"),
         ("w.task('a', add, w)", "A task cannot start steps"),

@@ -33,7 +33,7 @@ def count(folder, number):
 @mobula.workflow
 def everything(w, folder, numbers):
     try:
-        w.options(retries=1).task("fail", fail, folder)
+        w.options(retry=1).task("fail", fail, folder)
     except mobula.StepFailed as failure:
         caught = [failure.code, failure.step, "LookupError" in failure.types]
     w.sleep("pause", 0.001)
@@ -97,11 +97,11 @@ def hang():
 @mobula.workflow
 def times_out(w):
     try:
-        w.options(retries=0, timeout=0.05).task("hang", hang)
+        w.options(retry=0, timeout=0.05).task("hang", hang)
     except mobula.StepFailed as failure:
         return [w.patched("new"), failure.code, failure.types]
 
 
 @mobula.workflow
 def uncaught(w, folder):
-    w.options(retries=0).task("fail", fail, folder)
+    w.options(retry=0).task("fail", fail, folder)

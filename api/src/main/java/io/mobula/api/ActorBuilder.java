@@ -23,17 +23,7 @@ public interface ActorBuilder extends RemoteOptions<ActorBuilder> {
      * How often a call is repeated after a restart, if it may have run before. Default 0: such a call fails with
      * {@code ActorUnavailableException}.
      */
-    default ActorBuilder maxRetries(int count) {
-        return maxTaskRetries(count);
-    }
-
-    /**
-     * An earlier spelling of {@link #maxRetries}.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
-    ActorBuilder maxTaskRetries(int count);
+    ActorBuilder maxRetries(int count);
 
     /** How many calls may run at the same time in the default group. Default 1, so that the actor needs no locks. */
     ActorBuilder maxConcurrency(int count);

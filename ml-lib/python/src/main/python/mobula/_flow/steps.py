@@ -56,7 +56,6 @@ class Steps:
         cache_files: Sequence[str | PathLike[str]] | None = None,
         env: Mapping[str, str] | None = None,
         secrets: Mapping[str, str] | None = None,
-        retries: int | None = None,  # an earlier spelling of retry
     ) -> "Steps":
         """Returns steps with these options for each task: `w.options(gpus=1).task("fit", fit)`.
 
@@ -78,10 +77,6 @@ class Steps:
             earlier = {name: value for name, value in earlier.items() if not name.startswith("cache")}
         given = options.checked(named)
         self._check_thread()
-        if retries is not None:
-            if retry is not None:
-                raise ValueError("The option retries is an earlier spelling of retry. Give only retry")
-            given["retry"] = given.pop("retries")
         changed = Steps(self.run_id, options.merged(earlier, given), self._changed)
         changed._handles = self._handles
         return changed

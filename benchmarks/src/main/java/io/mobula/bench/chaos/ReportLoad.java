@@ -16,7 +16,7 @@ final class ReportLoad extends Load {
         counter = mobula.actor()
                 .name("report-counter")
                 .maxRestarts(-1)
-                .maxTaskRetries(1_000)
+                .maxRetries(1_000)
                 .start(ReportCounter::new);
     }
 

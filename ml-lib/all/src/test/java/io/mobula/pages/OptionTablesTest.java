@@ -69,7 +69,6 @@ class OptionTablesTest {
                 .filter(method -> !Modifier.isStatic(method.getModifiers())
                         || method.getName().equals("workers"))
                 .map(Method::getName)
-                .filter(name -> !(type == Deployment.class && name.equals("retries"))) // an earlier spelling
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

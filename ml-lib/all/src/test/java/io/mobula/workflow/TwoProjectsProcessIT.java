@@ -80,7 +80,7 @@ class TwoProjectsProcessIT {
                                     .get());
                 }
             Files.writeString(file, NIGHTLY + "triggers: {often: {every: 5s}}\n");
-            expect("nightly", first, "workflow apply --project sales " + file);
+            expect("nightly", first, "apply --project sales " + file);
             await("steps wait, because the quota of project sales", first, "runs --project sales");
             var _ = first.stop();
             try (var restarted = TestCluster.start(dir, TestCluster.CLASS_PATH, 1, PATIENT)) {

@@ -221,16 +221,6 @@ public final class Deployment<A> {
     }
 
     /**
-     * An earlier spelling of {@link #maxRetries}.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
-    public Deployment<A> retries(int times) {
-        return maxRetries(times);
-    }
-
-    /**
      * Sets the largest number of requests in a batch, for routes of {@link #postBatched} and {@link #inferenceBatched}, and for {@link Handle#callBatched}. Default 32.
      *
      * <p>Batches grow with the load: a request goes to an idle replica at once, and requests that arrive while all replicas are busy share the next batch.

@@ -89,19 +89,16 @@ final class DeploymentReader {
     }
 
     Deployment<?> read(YamlNode name, YamlNode entry) {
-        var keys = new LinkedHashMap<>(options);
-        // An earlier spelling, which the message about an unknown key must not offer.
-        if (entry.has("retries")) keys.put("retries", Objects.requireNonNull(options.get("max-retries")));
-        entry.allow(keys.keySet());
-        entry.exclude("max-retries", "retries");
+        entry.allow(options.keySet());
         entry.exclude("replicas", "autoscale");
         entry.exclude("canary", "shadow");
         Deployment<?> deployment = name.checked(() -> Deployment.of(name.text(), type));
         for (YamlNode.Field field : entry.fields()) {
             Deployment<?> before = deployment;
             deployment = field.value()
-                    .checked(() ->
-                            Objects.requireNonNull(keys.get(field.key().text())).apply(before, field.value()));
+                    .checked(
+                            () -> Objects.requireNonNull(options.get(field.key().text()))
+                                    .apply(before, field.value()));
         }
         return name.checked(deployment::consistent);
     }

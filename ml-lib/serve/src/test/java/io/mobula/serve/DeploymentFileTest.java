@@ -157,7 +157,6 @@ class DeploymentFileTest {
     @CsvSource(delimiter = '|', textBlock = """
             max-queued: 64 | max-queue: 64      | 15:5: "max-queue" is unknown here
             max-queued: 64 | max-retries: -1    | 15:18: maxRetries is -1
-            max-queued: 64 | retries: -1        | 15:14: maxRetries is -1
             max-queued: 64 | max-queued: lots   | 15:17: expected a whole number
             max-queued: 64 | max-queued: 4      | 4:3: Deployment greeter: maxQueued is 4
             max-queued: 64 | inference: infer   | 15:5: "inference" is given twice

@@ -255,7 +255,7 @@ final class LocalActor<A> {
         }
 
         @Override
-        public ActorBuilder maxTaskRetries(int count) {
+        public ActorBuilder maxRetries(int count) {
             return this;
         }
 

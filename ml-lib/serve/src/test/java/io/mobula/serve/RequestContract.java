@@ -181,7 +181,7 @@ abstract class RequestContract extends ServeFixture {
     @Test
     void statusShowsTrafficAndReplicas() throws Exception {
         // Without retries no request runs twice, so the counts are exact.
-        Handle<Adder> handle = adder().replicas(2).retries(0).deploy(() -> new Adder(1));
+        Handle<Adder> handle = adder().replicas(2).maxRetries(0).deploy(() -> new Adder(1));
         for (int i = 0; i < 50; i++) answer("/add", "{\"x\":1,\"y\":2}");
         answer("/fail", "{\"x\":1,\"y\":2}");
         until(() -> handle.status().traffic().requests() == 51);

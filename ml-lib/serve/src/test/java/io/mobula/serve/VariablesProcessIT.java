@@ -281,7 +281,7 @@ class VariablesProcessIT {
                 Serve serve = Serve.on(mobula)) {
             Handle<Model> model = model(serve, "model", "red")
                     .maxOngoing(16)
-                    .retries(0)
+                    .maxRetries(0)
                     .timeout(Duration.ofSeconds(5))
                     .deploy(Model::new);
             long stuck = model.call(Model::pid).get();

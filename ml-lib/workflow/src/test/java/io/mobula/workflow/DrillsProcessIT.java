@@ -3,6 +3,8 @@ package io.mobula.workflow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Mobula;
+import io.mobula.cli.cluster.ClusterArchive;
+import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.SupervisorState.Node;
 import io.mobula.cluster.TestCluster;
 import java.io.File;
@@ -199,10 +201,10 @@ class DrillsProcessIT {
     void runsContinueFromABackup() throws Exception {
         begin();
         Set<Long> stopped = drill.hosts();
-        String backup = folder.resolve("backup.zip").toString();
-        TestCluster.command(cluster.stop(), "cluster", "backup", backup);
+        Path backup = folder.resolve("backup.zip");
+        ClusterArchive.backup(new ClusterFolder(cluster.stop()), backup);
         cluster.close();
-        TestCluster.command(dir, "cluster", "restore", backup);
+        ClusterArchive.restore(backup, new ClusterFolder(dir));
         long faultMillis = System.currentTimeMillis();
         start(dir);
         finish("backup restored", faultMillis, stopped);

@@ -120,7 +120,7 @@ class RunReportsTest extends OneSession {
         assertContains("by-hand (taken back by a retry)", runs("show marked-1"));
         assertContains("Retried 3 times, the last time from each\n", runs("show marked-1"));
 
-        runs("replay marked-1 --from each");
+        runs("retry marked-1 --from each --new-run");
         runs("delete marked-1");
         assertContains("no server", failure(run("marked-2")));
         assertContains("Replay of marked-1 (deleted) from each", runs("show marked-2"));
@@ -140,7 +140,7 @@ class RunReportsTest extends OneSession {
             return w.task("report").run(() -> load.get());
         }));
         String kept = "Step load has changed, and keeps the result of its earlier version";
-        assertContains(kept, runs("replay bill-1 --from report --latest"));
+        assertContains(kept, runs("retry bill-1 --from report --latest --new-run"));
         assertContains(kept, runs("retry bill-1 --latest"));
         assertEquals(30, run("bill-1").result());
     }

@@ -18,9 +18,7 @@ import picocli.CommandLine.Command;
             RestartCommand.class,
             ClusterUpgrade.class,
             ControlCommand.class,
-            OperatorCommand.class,
-            ClusterBackup.class,
-            ClusterRestore.class
+            OperatorCommand.class
         })
 final class ClusterCommand extends Subcommand implements Runnable {
     @Override

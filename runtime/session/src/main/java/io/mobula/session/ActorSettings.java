@@ -87,7 +87,7 @@ record ActorSettings(RemoteSettings remote, ActorSpec.Policy policy, int maxConc
         }
 
         @Override
-        public ActorBuilder maxTaskRetries(int count) {
+        public ActorBuilder maxRetries(int count) {
             int checked = atLeast(0, "maxRetries", count);
             return with(draft -> draft.maxTaskRetries = checked);
         }

@@ -97,7 +97,7 @@ class ActorsProcessIT {
     void aRestoredActorContinuesAfterItsLastAnsweredCall() throws Exception {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<Tally> tally =
-                    awayFromControl(mobula.actor().maxRestarts(3).maxTaskRetries(3));
+                    awayFromControl(mobula.actor().maxRestarts(3).maxRetries(3));
             for (long i = 1; i <= 5; i++) assertEquals(i, tally.call(Tally::add).get());
             String before = tally.call(Tally::node).get();
             ActorHandle<Unrestorable> forgetful =

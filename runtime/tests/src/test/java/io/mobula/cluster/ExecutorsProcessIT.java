@@ -388,7 +388,7 @@ class ExecutorsProcessIT {
         try (Mobula mobula = cluster.connect()) {
             ActorHandle<StringBuilder> actor = mobula.actor()
                     .maxRestarts(1)
-                    .maxTaskRetries(1)
+                    .maxRetries(1)
                     .isolated(Isolation.process())
                     .start(StringBuilder::new);
             long first = actor.call(_ -> pid()).get(LIMIT);

@@ -4,6 +4,7 @@ import static io.mobula.journal.JournalContract.bytes;
 import static io.mobula.journal.JournalContract.numbers;
 import static io.mobula.journal.JournalContract.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.Journal;
@@ -17,7 +18,9 @@ import io.mobula.call.Purpose;
 import io.mobula.call.Token;
 import io.mobula.cli.Main;
 import io.mobula.cli.Services;
+import io.mobula.cli.cluster.ClusterArchive;
 import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
@@ -114,7 +117,7 @@ class JournalProcessIT {
     @Test
     @Timeout(600)
     void everyAcknowledgedWriteIsThereOnce(@TempDir Path temp) throws Exception {
-        String backup = temp.resolve("backup.zip").toString();
+        Path backup = temp.resolve("backup.zip");
         try (var cluster = LocalCluster.start(3, 3, SETTINGS)) {
             var visitor = new Visitor(cluster);
             try (var journal = new ClusterJournal(visitor)) {
@@ -126,13 +129,14 @@ class JournalProcessIT {
                 writer.get();
                 assertEquals(numbers(acknowledged.get()), records(journal, "a"));
             }
-            String dir = cluster.dir().toString();
-            assertTrue(mobula(1, "cluster", "backup", backup, "--dir", dir).contains("is running"));
-            mobula(0, "cluster", "down", "--dir", dir);
-            mobula(0, "cluster", "backup", backup, "--dir", dir);
+            var folder = new ClusterFolder(cluster.dir());
+            CommandFailed refusal = assertThrows(CommandFailed.class, () -> ClusterArchive.backup(folder, backup));
+            assertTrue(refusal.getMessage().contains("is running"));
+            mobula(0, "cluster", "down", "--dir", folder.dir().toString());
+            ClusterArchive.backup(folder, backup);
         }
         var restored = new ClusterFolder(temp.resolve("restored"));
-        mobula(0, "cluster", "restore", backup, "--dir", restored.dir().toString());
+        ClusterArchive.restore(backup, restored);
         try (var cluster = LocalCluster.start(restored, 3, 1, SETTINGS);
                 var journal = new ClusterJournal(new Visitor(cluster))) {
             assertEquals(numbers(acknowledged.get()), records(journal, "a"));

@@ -26,7 +26,7 @@ interface ActorOptionsContract extends ContractBase {
         for (Supplier<?> wrong : List.<Supplier<?>>of(
                 () -> actor.name(" "),
                 () -> actor.maxRestarts(-2),
-                () -> actor.maxTaskRetries(-1),
+                () -> actor.maxRetries(-1),
                 () -> actor.maxConcurrency(0),
                 () -> actor.concurrencyGroup("", 1),
                 () -> actor.concurrencyGroup("reads", 0),

@@ -88,7 +88,7 @@ record DefinitionCommand(String action, String file, List<String> options, Optio
     private JobCommand command(boolean hasInputFile) {
         var words = new ArrayList<String>(
                 switch (action) {
-                    case "register" -> List.of("workflow", "apply");
+                    case "register" -> List.of("apply");
                     case "plan", "apply" -> List.of(action);
                     case "deploy" -> List.of("serve", "deploy");
                     case "preview" -> List.of("workflow", "run", "--dry-run");

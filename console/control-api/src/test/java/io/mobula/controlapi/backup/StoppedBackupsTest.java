@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.Main;
 import io.mobula.cli.Services;
+import io.mobula.cli.cluster.ClusterArchive;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.text.Console;
 import java.io.IOException;
@@ -80,16 +81,12 @@ class StoppedBackupsTest {
     }
 
     @Test
-    void theEarlierSpellingsAreHiddenAndWorkWithTheSameFiles() throws IOException {
+    void aBackupMayHaveAnyName() throws IOException {
         Path monday = temp.resolve("monday.zip");
-        mobula(0, "cluster", "backup", monday, "--dir", saved);
+        ClusterArchive.backup(new ClusterFolder(saved), monday);
         mobula(0, "backup", "restore", monday, "--dir", restored);
-        mobula(0, "cluster", "restore", create(), "--dir", temp.resolve("other"));
 
         assertRestored(restored);
-        assertRestored(temp.resolve("other"));
-        String help = mobula(0, "cluster", "--help");
-        assertFalse(help.contains("backup") || help.contains("restore"), help);
     }
 
     @Test

@@ -51,7 +51,6 @@ class CommandRolesClusterIT {
     private static final Pattern ONE_LIST = Pattern.compile("(?s)\n(?:Commands|Actions):\n(.*?)(\n\n|$)");
     private static final Pattern ALL_GROUPS = Pattern.compile("(?s)\nEvery day:\n(.*?)\nStart a first cluster");
     private static final Pattern SUBCOMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*)\\b");
-    private static final Pattern EARLIER_COMMAND = Pattern.compile("`([a-z]+ [a-z-]+) [A-Z]");
     private static final Pattern OPTIONAL = Pattern.compile("\\[[^\\[\\]]*]");
     private static final Pattern VALUE = Pattern.compile("[A-Z<][^ ]*");
 
@@ -142,8 +141,7 @@ class CommandRolesClusterIT {
                 "submit",
                 "--main Main " + jarWithMain());
         // The autoscaler would start nodes, and never ends.
-        commands = Stream.concat(Stream.of(""), earlierCommands())
-                .flatMap(CommandRolesClusterIT::below)
+        commands = below("")
                 .filter(command -> command.has("--address") && !command.words.equals("autoscale"))
                 .toList();
     }
@@ -167,16 +165,6 @@ class CommandRolesClusterIT {
         mlflow.close();
         sales.close();
         teams.close();
-    }
-
-    private static Stream<String> earlierCommands() throws IOException {
-        return Files.readAllLines(Path.of("../../docs/compatibility.md")).stream()
-                .dropWhile(line -> !line.equals("## Earlier spellings"))
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("## "))
-                .filter(line -> line.startsWith("| "))
-                .flatMap(row -> EARLIER_COMMAND.matcher(row.split("\\|", 3)[1]).results())
-                .map(found -> found.group(1));
     }
 
     private static Stream<Command> below(String words) {
@@ -210,8 +198,7 @@ class CommandRolesClusterIT {
         assertTrue(teams.run(TwoTeams.TOKEN, "actors").ok().contains(HIDDEN));
         assertEquals(OF_NO_PROJECT, notDenied.keySet(), notDenied::toString);
         assertTrue(commands.size() >= 120);
-        assertTrue(
-                commands.stream().map(Command::words).toList().containsAll(List.of("workflow apply", "workflow plan")));
+        assertTrue(commands.stream().map(Command::words).toList().containsAll(List.of("apply", "plan")));
     }
 
     @Test

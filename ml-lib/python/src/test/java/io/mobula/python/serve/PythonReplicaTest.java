@@ -226,7 +226,7 @@ class PythonReplicaTest extends ServingFixture {
         assertEquals("200 7", post("/crash", "7").join());
         Files.delete(marks.resolve("crashed"));
 
-        var _ = shop.post("/once", "crash_once").deploy(named("once").retries(0));
+        var _ = shop.post("/once", "crash_once").deploy(named("once").maxRetries(0));
         String answer = post("/once", "7").join();
         assertTrue(answer.startsWith("503"), answer);
         assertOnlyLogged("signal 6", answer);

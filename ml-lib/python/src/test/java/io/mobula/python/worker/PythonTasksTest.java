@@ -148,7 +148,7 @@ class PythonTasksTest {
     @Test
     void anActorKeepsItsObjectAndRestartsAfterACrash() {
         ActorHandle<PythonActor> counter =
-                mobula.actor().maxRestarts(1).maxTaskRetries(1).start(CODE.actor("work:Counter", mobula.put(10)));
+                mobula.actor().maxRestarts(1).maxRetries(1).start(CODE.actor("work:Counter", mobula.put(10)));
         assertEquals(
                 11, counter.call(actor -> actor.call(Integer.class, "add", 1)).get());
         assertThrows(TaskFailedException.class, counter.call(actor -> actor.call(Integer.class, "add", "x"))::get);

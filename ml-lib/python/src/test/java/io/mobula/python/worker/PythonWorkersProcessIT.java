@@ -116,7 +116,7 @@ class PythonWorkersProcessIT {
     @Test
     void theCallerOfACrashedActorHearsWhyItDied(@TempDir Path folder) {
         ActorHandle<PythonActor> counter =
-                mobula.actor().cpus(0).maxRestarts(1).maxTaskRetries(1).start(CODE.actor("work:Counter", 0));
+                mobula.actor().cpus(0).maxRestarts(1).maxRetries(1).start(CODE.actor("work:Counter", 0));
         String first = folder.resolve("first").toString();
         assertEquals(
                 "survived",

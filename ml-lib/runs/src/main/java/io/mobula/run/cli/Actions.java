@@ -30,7 +30,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * <p>Options may stand before the action. The last value of a repeated option counts, with a warning. Only words that
  * begin with two dashes are options, so {@code -5} and {@code @daily} are values.
  *
- * <p>A {@code hidden} action or option is an earlier spelling. It works, but no list and no suggestion names it.
+ * <p>A {@code hidden} option is for Mobula's own calls. No list and no suggestion names it.
  *
  * <p>Cost: picocli's model is built only for the chosen action.
  */
@@ -188,7 +188,6 @@ public final class Actions<A> {
     private IllegalArgumentException noAction(Optional<String> name, List<String> options) {
         List<String> shown = methods.values().stream()
                 .map(method -> method.getAnnotation(CommandLine.Command.class))
-                .filter(action -> !action.hidden())
                 .map(CommandLine.Command::name)
                 .toList();
         String problem = unknownOption(

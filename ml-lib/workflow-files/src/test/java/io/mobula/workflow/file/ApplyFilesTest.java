@@ -1,10 +1,8 @@
 package io.mobula.workflow.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.run.RegisteredWorkflows;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.Registration;
@@ -17,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code mobula apply} with files, and its earlier spelling. */
+/** {@code mobula apply} with files. */
 class ApplyFilesTest extends FolderTests {
     private Path flow(String path, String name) throws IOException {
         return put(path, "name: " + name + "\nsteps: {a: {value: 1}}\n");
@@ -66,24 +64,23 @@ class ApplyFilesTest extends FolderTests {
     }
 
     @Test
-    void theEarlierSpellingStillReplacesWhatNoSourceOwns() throws IOException {
+    void aFileReplacesWhatNoSourceOwnsOnlyIfItTakesOver() throws IOException {
         Path file = flow("one.yaml", "one");
         Workflows.on(mobula).register(WorkflowFile.load(file));
         put("one.yaml", "name: one\nsteps: {a: {value: 2}}\n");
 
         assertContains("--take-over", run(1, "apply one.yaml"));
-        assertContains("one would change", command(() -> mobula, "plan", file).out());
-        assertContains("one has changed", command(() -> mobula, "apply", file).out());
+        assertContains("1 changed", run(0, "apply one.yaml --take-over"));
         assertEquals("No changes: 1 up to date.", run(0, "apply one.yaml").strip());
     }
 
     @Test
-    void bothSpellingsStartTheSameSlice() throws IOException {
+    void aKeyKeepsItsSlice() throws IOException {
         put("one.yaml", "name: one\nsteps: {a: {command: [echo], produces: line}}\n");
         run(0, "apply one.yaml");
 
         assertContains("has started", runs("start one --key k --missing-assets"));
-        assertContains("has this key already", runs("start one --key k --missing"));
+        assertContains("has this key already", runs("start one --key k --missing-assets"));
         assertContains(
                 "another slice: missing",
                 assertThrows(RegisteredWorkflows.Refusal.class, () -> runs("start one --key k"))
@@ -96,21 +93,5 @@ class ApplyFilesTest extends FolderTests {
         assertEquals(
                 0, new RunsCommand().run(List.of(line.split(" ", -1)), new Terminal(out, out, mobula, audit::add)));
         return text.toString();
-    }
-
-    @Test
-    void neitherTheHelpNorASuggestionNamesAnEarlierSpelling() {
-        String actions = String.join("\n", new WorkflowCommand().usage());
-        String options = new WorkflowCommand()
-                .help(new CommandProvider.HelpRequest(List.of("run"), 200, false))
-                .orElseThrow();
-        String action = assertThrows(IllegalArgumentException.class, () -> command(() -> mobula, "aply"))
-                .getMessage();
-        String option = assertThrows(IllegalArgumentException.class, () -> command(() -> mobula, "run", "--mising"))
-                .getMessage();
-
-        assertContains("--missing-assets", options);
-        for (String text : List.of(actions, options, action, option))
-            assertFalse(text.matches("(?s).*(\\bapply\\b|\\bplan\\b|--missing(?!-)).*"), text);
     }
 }

@@ -110,14 +110,14 @@ class ApplyTest extends FolderTests {
         put("a/mobula.yaml", "source: all");
         put("a/daily.yaml", flow("daily"));
         put("a/sales/mobula.yaml", "project: sales");
-        Path file = put("a/sales/daily.yaml", flow("daily") + YEARLY);
+        put("a/sales/daily.yaml", flow("daily") + YEARLY);
         assertThrows(ConnectionException.class, () -> run(1, "apply a"));
         assertEquals(List.of(), registered(mobula));
         RunStorage.of(mobula).projects().create(Project.named(sales));
         String plan = run(0, "plan a");
         assertContains("Project default, source all:\n  + workflow daily", plan);
         assertContains("Project sales, source all:\n  + workflow daily", plan);
-        assertThrows(IllegalArgumentException.class, () -> applyFile(file));
+        assertContains("Project sales, source all:", run(0, "plan a/sales/daily.yaml"));
     }
 
     private Mobula createProject(String name) {
@@ -201,7 +201,7 @@ class ApplyTest extends FolderTests {
     void aSingleFileNeverReplacesTheWorkflowOfAnotherFolder() throws IOException {
         String text = flow("daily") + YEARLY;
         assertEquals(0, applyFile(put("a/daily.yaml", text)).exitCode());
-        assertContains("is up to date", applyFile(put("b/daily.yaml", text)).out());
+        assertContains("--take-over", applyFile(put("b/daily.yaml", text)).err());
         assertContains(
                 "--take-over",
                 applyFile(put("b/daily.yaml", text.replace("yearly", "mail"))).err());
@@ -211,7 +211,7 @@ class ApplyTest extends FolderTests {
         Printed similar = applyFile(put("b/daily.yaml", text.replace("value: 1", "value: 2")));
         assertEquals(1, similar.exitCode());
         assertContains("--take-over", similar.err());
-        assertContains("is up to date", applyFile(put("a/daily.yaml", text)).out());
+        assertContains("No changes", applyFile(put("a/daily.yaml", text)).out());
     }
 
     @Test
@@ -377,9 +377,7 @@ class ApplyTest extends FolderTests {
             var dying = new Terminal(out, out, mobula, change -> {
                 if (change.startsWith(last)) throw new IllegalStateException("killed");
             });
-            assertThrows(
-                    IllegalStateException.class,
-                    () -> new WorkflowCommand().run(List.of("apply", file.toString()), dying));
+            assertEquals(1, new FolderCommand.Apply().run(List.of(file.toString()), dying));
             run(0, "apply " + last);
             run(0, "plan " + last + " --check");
             assertTrue(triggers().contains(last + ".yearly"));
@@ -392,7 +390,7 @@ class ApplyTest extends FolderTests {
         String text = "name: job\ndescription: Adds.\nowners: data-team\nlabels: {tier: 1}\nsteps:\n  a: {value: 1}\n";
         applyFile(put("w.yaml", text));
         assertContains(
-                "version 2",
+                "1 changed",
                 applyFile(put("w.yaml", text.replace("value: 1", "value: 2"))).out());
         assertContains(
                 "@@ -3,4 +3,4 @@\n owners: data-team\n labels: {tier: 1}\n steps:\n-  a: {value: 1}\n+  a: {value: 2}\n",
@@ -401,6 +399,7 @@ class ApplyTest extends FolderTests {
         assertContains(
                 "Owners: data-team\n  Labels: tier=1\n  Steps: a\n\n--- w.yaml\n" + text,
                 command(() -> mobula, "show", "job").out());
-        assertContains("version 2", applyFile(folder.resolve("w.yaml")).out());
+        assertContains("1 changed", applyFile(folder.resolve("w.yaml")).out());
+        assertEquals(Optional.of(2), Workflows.on(mobula).versions("job").current());
     }
 }

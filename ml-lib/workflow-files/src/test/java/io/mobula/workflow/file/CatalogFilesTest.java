@@ -7,13 +7,11 @@ import io.mobula.api.Mobula;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 class CatalogFilesTest extends FileTests {
-    @ParameterizedTest
-    @ValueSource(strings = {"--missing-assets", "--missing"})
-    void commandsFindTheirAssetsInTheChosenEnvironment(String missing) throws IOException {
+    @Test
+    void commandsFindTheirAssetsInTheChosenEnvironment() throws IOException {
         Files.createDirectory(folder.resolve("test"));
         write("test/raw.txt", "b\na\n");
         write("catalog.yaml", "assets: {'text.{name}': '{name}.txt'}\nenvironments: {test: {root: test}}\n");
@@ -32,7 +30,7 @@ class CatalogFilesTest extends FileTests {
                 """);
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.resolve("journal")))) {
             Printed slice = command(() -> mobula, "run", file, "--env", "test", "--up-to", "text.sorted");
-            Printed rest = command(() -> mobula, "run", file, "--env", "test", missing);
+            Printed rest = command(() -> mobula, "run", file, "--env", "test", "--missing-assets");
 
             assertContains("head skipped", slice.err());
             assertContains("sort skipped", rest.err());

@@ -67,6 +67,15 @@ class ContinuedRunsTest extends FileTests {
         }
     }
 
+    private Printed continueRun(int exitCode) {
+        try (Mobula mobula = connect()) {
+            Printed printed = command(
+                    new RunsCommand(), () -> mobula, "retry", "job-1", "--file", file, "--unless-ended", "--local");
+            assertEquals(exitCode, printed.exitCode(), printed.err());
+            return printed;
+        }
+    }
+
     private Printed run(int exitCode, String... options) {
         try (Mobula mobula = connect()) {
             Printed printed = command(
@@ -146,7 +155,7 @@ class ContinuedRunsTest extends FileTests {
                 "--unless-ended --local` takes up",
                 run(1, "{\"day\": \"x\"}", "--key", "k").err());
         assertContains(command, runs("signal", "job-1", "approve", "true"));
-        Printed printed = run(0, "--continue", "job-1");
+        Printed printed = continueRun(0);
         assertEquals("monday v1", printed.out().strip());
         assertContains("  (earlier) main/approve waits for", printed.err());
         assertFalse(printed.err().contains("main/lock"), printed.err());
@@ -168,11 +177,10 @@ class ContinuedRunsTest extends FileTests {
         interruptRun();
         assertContains("--unless-ended", runs("cancel", "job-1"));
         write("w.yaml", WAITING.replace("v1", "v2"));
-        String err = run(1, "--continue", "job-1").err();
+        String err = continueRun(1).err();
         assertContains("| unlocked", err);
         assertContains("Run job-1 was cancelled.", err);
-        assertContains(
-                "had already been cancelled at", run(1, "--continue", "job-1").err());
+        assertContains("had already been cancelled at", continueRun(1).err());
     }
 
     @Test
@@ -263,7 +271,7 @@ class ContinuedRunsTest extends FileTests {
         interruptRun();
         write("w.yaml", WAITING.replace("v1", "v2"));
         runs("signal", "job-1", "approve", "true");
-        String err = run(1, "--continue", "job-1").err();
+        String err = continueRun(1).err();
         assertContains("without its on-failure and finally steps. [STEP_CODE_CHANGED]", err);
         assertContains("`--from main/lock`", err);
         Printed retried = run(0, choice.split(" ", 0));
@@ -276,13 +284,11 @@ class ContinuedRunsTest extends FileTests {
         "--kye b, Unknown argument: '--kye'",
         "{} --kye b, Unknown argument: '--kye'",
         "day=1, with one like '{",
-        "--continue job-9, has no run 'job-9'",
-        "{} --continue job-1, keeps its input",
+        "--retry job-9, has no run 'job-9'",
         "--retry job-1 --key k, keeps its input",
-        "--continue a --retry a, either",
         "--retry a --from b --keep b, either",
         "--keep a, belongs to `mobula runs retry`",
-        "--continue x --from a, keeps its slice",
+        "--retry x --only a, keeps its slice",
         "{\"day\":\"monday\"} --from nowhere, cannot begin"
     })
     void wrongArgumentsAreNamed(String line, String expected) {

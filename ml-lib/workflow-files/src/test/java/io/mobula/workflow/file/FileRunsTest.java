@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.mobula.api.error.ValueException;
 import io.mobula.notification.Channel;
 import io.mobula.notification.Notification;
 import io.mobula.notification.Notifications;
@@ -354,20 +353,19 @@ class FileRunsTest extends RunningFileTests {
                 steps: {a: {value: "hello ${{ input.who }}"}}
                 """;
         Path file = write("w.yaml", text);
-        assertContains(
-                "job would be registered", command(this::mobula, "plan", file).out());
+        assertContains("+ workflow job", command(this::mobula, "plan", file).out());
         var registered = new RegisteredWorkflows(RunClient.of(mobula()));
         assertEquals(List.of(), registered.list());
-        assertContains("job is registered", command(this::mobula, "apply", file).out());
+        assertContains("1 added", command(this::mobula, "apply", file).out());
         var first = registered.find("job").orElseThrow();
         assertEquals("{\"who\":\"world\"}", first.exampleInput());
-        assertContains("job is up to date", command(this::mobula, "apply", file).out());
+        assertContains("1 up to date", command(this::mobula, "apply", file).out());
         write("w.yaml", "# a comment\n" + text);
         assertContains(
                 "~ the text of w.yaml", command(this::mobula, "plan", file).out());
         write("w.yaml", text.replace("{value: \"hello", "{timeout: 5m, value: \"bye"));
         assertContains(
-                "  ~ a: its code, files, settings or variables have changed\n  ~ a: timeout is added: 5m\n",
+                "~ a: its code, files, settings or variables have changed\n      ~ a: timeout is added: 5m\n",
                 command(this::mobula, "plan", file).out());
         assertEquals(first, registered.find("job").orElseThrow());
         String id = registered.start("job", "null", Optional.empty()).id();
@@ -389,7 +387,7 @@ class FileRunsTest extends RunningFileTests {
         assertContains(
                 "+ trigger job.nightly: cron 30 2 1 1 *",
                 command(this::mobula, "apply", file).out());
-        assertContains("is up to date", command(this::mobula, "apply", file).out());
+        assertContains("No changes", command(this::mobula, "apply", file).out());
         Triggers triggers = Triggers.on(mobula());
         triggers.fire("job.nightly");
         assertEquals(
@@ -487,7 +485,7 @@ class FileRunsTest extends RunningFileTests {
                         .on(Notification.Event.FAILED)
                         .slowAfter(Duration.ofHours(1)),
                 Notifications.on(mobula()).status("job.team").notification());
-        assertContains("is up to date", command(this::mobula, "apply", file).out());
+        assertContains("No changes", command(this::mobula, "apply", file).out());
         assertContains(
                 "- notification job.team",
                 command(this::mobula, "apply", write("w.yaml", steps)).out());
@@ -497,7 +495,9 @@ class FileRunsTest extends RunningFileTests {
     @Test
     void aMissingSecretOfATriggerStopsApplyBeforeAnyChange() {
         Path file = write("w.yaml", "name: job\ntriggers: {hook: {webhook: absent}}\nsteps: {a: {sleep: 1s}}");
-        assertThrows(ValueException.class, () -> command(this::mobula, "apply", file));
+        Printed refused = command(this::mobula, "apply", file);
+        assertEquals(1, refused.exitCode());
+        assertContains("absent", refused.err());
         assertEquals(Optional.empty(), Workflows.on(mobula()).registered("job"));
     }
 

@@ -60,7 +60,11 @@ abstract class FileTests {
                 .replace(folder + "/", "");
     }
 
+    /** Runs {@code mobula apply}, {@code mobula plan}, or else an action of {@code mobula workflow}. */
     static Printed command(Supplier<Mobula> session, Object... arguments) {
+        Object[] rest = List.of(arguments).stream().skip(1).toArray();
+        if (arguments[0].equals("apply")) return command(new FolderCommand.Apply(), session, rest);
+        if (arguments[0].equals("plan")) return command(new FolderCommand.Plan(), session, rest);
         return command(new WorkflowCommand(), session, arguments);
     }
 

@@ -72,7 +72,11 @@ class RepairCommandsTest extends FileTests {
                 .map(word -> word.replace("FILE", folder.resolve("w.yaml").toString()))
                 .toList();
         CommandProvider command = Stream.of(
-                        new RepairCommands.Preview(), new RunsCommand(), new AssetsCommand(), new WorkflowCommand())
+                        new RepairCommands.Preview(),
+                        new RunsCommand(),
+                        new AssetsCommand(),
+                        new WorkflowCommand(),
+                        new FolderCommand.Apply())
                 .filter(one -> one.name().equals(words.getFirst()))
                 .findFirst()
                 .orElseThrow();
@@ -115,7 +119,7 @@ class RepairCommandsTest extends FileTests {
     @Test
     void aPreviewOfARefreshRefusesAMisspeltInput() {
         edit(ASSETS + "inputs: {rate: {type: text, default: low}}");
-        call(0, "workflow apply FILE");
+        call(0, "apply FILE");
         for (String name : List.of("FILE", "job", "rows")) {
             assertContains("raet", refusal("preview " + name + " {\"raet\":\"high\"}"));
             assertContains("rows: make", call(0, "preview " + name + " {\"rate\":\"high\"}"));
@@ -126,7 +130,7 @@ class RepairCommandsTest extends FileTests {
     void anEditedFileGetsTheAnswerThatItsWorkflowGetsAfterItIsApplied() throws IOException {
         edit(ASSETS);
         assertContains("rows: make: it is missing", previewWithoutWrites("FILE"));
-        call(0, "workflow apply FILE");
+        call(0, "apply FILE");
         call(0, "assets refresh job");
         assertContains("would make nothing", previewWithoutWrites("FILE"));
 
@@ -138,7 +142,7 @@ class RepairCommandsTest extends FileTests {
         assertContains("side: run", previewWithoutWrites("FILE --new-run"));
         assertContains("other: make: ", previewWithoutWrites("other --force"));
 
-        call(0, "workflow apply FILE");
+        call(0, "apply FILE");
         assertEquals(
                 early.lines().skip(1).toList(),
                 call(0, "preview job").lines().skip(1).toList());
@@ -166,22 +170,21 @@ class RepairCommandsTest extends FileTests {
         call(1, "workflow run FILE");
         assertContains("Nothing has run", call(1, "runs retry job-1 --file FILE --unless-ended"));
         assertRan();
-        for (String line : List.of("runs retry job-1 --now pay", "runs retry-now job-1 pay"))
-            assertContains(
-                    "cannot start an attempt",
-                    assertThrows(WorkflowException.class, () -> call(1, line)).getMessage());
+        assertContains(
+                "cannot start an attempt",
+                assertThrows(WorkflowException.class, () -> call(1, "runs retry job-1 --now pay"))
+                        .getMessage());
         assertContains("name it in a retry with --from", call(1, "runs retry job-1 --file FILE"));
         assertRan();
         call(1, "runs retry job-1 --file FILE --from pay");
         assertRan("pay");
     }
 
-    @ParameterizedTest
-    @CsvSource({"runs retry job-1 --from pay --new-run", "runs replay job-1 --from pay"})
-    void aNewRunContinuesACopy(String line) throws IOException {
+    @Test
+    void aNewRunContinuesACopy() throws IOException {
         edit(FAILING.replace("false", "true"));
         call(0, "workflow run FILE");
-        assertContains("Run job-2 has started as a replay of job-1", call(0, line));
+        assertContains("Run job-2 has started as a replay of job-1", call(0, "runs retry job-1 --from pay --new-run"));
         var _ = Workflows.on(mobula).find("job-2").orElseThrow().result();
         assertRan("pay");
     }
@@ -189,7 +192,7 @@ class RepairCommandsTest extends FileTests {
     @Test
     void anAmbiguousNameIsRefusedWithItsChoices() {
         edit(ASSETS.replace("rows", "job"));
-        call(0, "workflow apply FILE");
+        call(0, "apply FILE");
         assertContains("Add `--as workflow` or `--as asset`", refusal("preview job"));
         assertContains("A refresh of asset job", call(0, "preview job --as asset"));
         assertContains("A new run of job", call(0, "preview job --as workflow"));
@@ -222,13 +225,12 @@ class RepairCommandsTest extends FileTests {
     }
 
     @Test
-    void theHelpShowsNoOtherSpelling() {
+    void theHelpShowsNoInternalOption() {
         String help = new RunsCommand().usage()
                 + help(new RunsCommand(), "retry")
                 + help(new WorkflowCommand(), "run")
                 + help(new AssetsCommand(), "refresh");
-        for (String hidden : List.of("retry-now", "replay", "--retry", "--continue", "--dry-run"))
-            assertFalse(help.contains(hidden), hidden);
+        for (String hidden : List.of("--retry", "--dry-run")) assertFalse(help.contains(hidden), hidden);
     }
 
     private static String help(CommandProvider command, String action) {

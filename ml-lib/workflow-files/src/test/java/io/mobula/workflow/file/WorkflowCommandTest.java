@@ -9,7 +9,6 @@ import io.mobula.api.Mobula;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -112,10 +111,6 @@ class WorkflowCommandTest extends FileTests {
     void argumentsThatContradictEachOtherChangeNothing() throws IOException {
         String text = "{name: refused, steps: {a: {value: 1}}}";
         Path file = write("w.yaml", text);
-        Files.createDirectory(folder.resolve("classes"));
-        Path withJars = write("jars.yaml", "{name: other, class-path: classes, steps: {a: {value: 1}}}");
-        assertRefused("both have the name refused", "apply", file, write("copy.yaml", text));
-        assertRefused("has another class-path", "apply", file, withJars);
         assertRefused("--detach needs a cluster", "run", file, "--detach", "--local");
         assertRefused("whole milliseconds", "run", file, "--scheduled-for", "2026-03-01T00:00:00.0001Z");
         assertRefused("This file has no inputs", "run", file, "a=1");

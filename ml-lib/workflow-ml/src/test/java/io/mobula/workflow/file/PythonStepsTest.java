@@ -286,7 +286,7 @@ class PythonStepsTest extends FileTests {
                     produces: {asset: notes, partitions: {days: 2025-03-29}}
                 """.formatted(log));
         assertEquals(0, command(() -> mobula, "apply", file).exitCode());
-        assertContains("is up to date", command(() -> mobula, "plan", file).out());
+        assertContains("No changes", command(() -> mobula, "plan", file).out());
         write("ml.py", "def note(): pass");
         assertContains("~ note", command(() -> mobula, "plan", file).out());
 

@@ -174,12 +174,11 @@ public record RunsActions(Console console, RunsAccess access) {
             @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
                     List<String> only,
             @Option(names = "--missing-assets", description = SliceOptions.MISSING) boolean missing,
-            @Option(names = "--missing", hidden = true) boolean earlierMissing,
             @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
         String json = JsonText.check("input", input.orElse("null"));
         RunClient client = connect().client();
-        Supplier<RegisteredWorkflows.Started> start = () -> new RegisteredWorkflows(client)
-                .start(workflow, json, key, SliceOptions.of(upTo, from, only, missing || earlierMissing));
+        Supplier<RegisteredWorkflows.Started> start = () ->
+                new RegisteredWorkflows(client).start(workflow, json, key, SliceOptions.of(upTo, from, only, missing));
         if (isDryRun) {
             var _ = console.printDryRun(Optional.empty(), () -> {
                 String known = start.get().id(); // the start of a new run ends the dry run
@@ -267,16 +266,6 @@ public record RunsActions(Console console, RunsAccess access) {
     }
 
     @Command(
-            name = "retry-now",
-            hidden = true,
-            description = "An earlier spelling of `mobula runs retry RUN --now STEP`.")
-    void retryNow(
-            @Parameters(paramLabel = "RUN", description = RUN) String id,
-            @Parameters(paramLabel = "STEP", description = "The path of the step.") String step) {
-        request(id, "retryStepNow", run -> run.retryNow(step), "starts the next attempt");
-    }
-
-    @Command(
             name = "retry",
             description = "Continue a run, or run some of its steps again.",
             footer = "%n`mobula preview RUN` says what a retry would run, and why.")
@@ -335,7 +324,8 @@ public record RunsActions(Console console, RunsAccess access) {
                 return new FileRetry(
                                 id, file.get(), environment, from, kept, choice, unlessEnded, detaches, showsSecrets)
                         .execute(console);
-            if (pausing.isPresent()) retryNow(id, pausing.get());
+            if (pausing.isPresent())
+                request(id, "retryStepNow", run -> run.retryNow(pausing.get()), "starts the next attempt");
             else if (isNew) replay(id, from.orElseThrow(), isLatest);
             else retryEnded(id, from, kept, choice, isLatest);
             return 0;
@@ -360,20 +350,7 @@ public record RunsActions(Console console, RunsAccess access) {
             console.print("It keeps its own code. With --latest, a retry uses the newer one that is registered.");
     }
 
-    @Command(
-            name = "replay",
-            hidden = true,
-            description = "An earlier spelling of `mobula runs retry RUN --from STEP --new-run`.")
-    void replay(
-            @Parameters(paramLabel = "RUN", description = RUN) String id,
-            @Option(
-                            names = "--from",
-                            paramLabel = "STEP",
-                            required = true,
-                            description = "Run this step again, and those that follow from it.")
-                    String from,
-            @Option(names = "--latest", description = "Use the registered code, and not the run's own.")
-                    boolean isLatest) {
+    private void replay(String id, String from, boolean isLatest) {
         RunReports reports = connect();
         Run<?> old = isLatest ? reports.find(id).withRegisteredCode() : reports.find(id);
         Run<?> run = old.replayFrom(from);

@@ -31,10 +31,10 @@ import picocli.CommandLine.Parameters;
 public record ApplyActions(Console console, WorkflowActions.Reader reader) {
     public static final String APPLY = "Bring the workflows and deployments of a folder or of files to the cluster.";
     public static final String PLAN = "Show what apply would change.";
-    static final String SOURCE =
+    private static final String SOURCE =
             "The owner of the definitions. Default: the source in mobula.yaml, else the repository and folder.";
-    static final String TAKE_OVER = "Also replace what another source owns.";
-    static final String DROP_WAITING = "Also make changes that drop waiting work or cancel a backfill.";
+    private static final String TAKE_OVER = "Also replace what another source owns.";
+    private static final String DROP_WAITING = "Also make changes that drop waiting work or cancel a backfill.";
     private static final String PATHS =
             "One folder with its subfolders, or else YAML files and Python functions such as flows.py:daily.";
     private static final String PRUNE = "Remove what the source owns and the folder lacks. Runs and data stay.";
@@ -114,7 +114,11 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
                 return WRONG_FILE;
             }
             check(folders, request);
-            if (!Registrar.hasCluster(console)) return REFUSED;
+            if (!console.terminal().hasCluster()) {
+                console.warn("No cluster is running, and a registered workflow needs one. Start it with"
+                        + " `mobula cluster up`, or run the file once with `mobula workflow run FILE`.");
+                return REFUSED;
+            }
             List<ProjectUpdate> updates = compare(folders, request, serving);
             updates.forEach(update -> update.plan().warnings().forEach(console::warn));
             List<String> refusals = updates.stream()
@@ -140,7 +144,8 @@ public record ApplyActions(Console console, WorkflowActions.Reader reader) {
                             + " has no workflow and no deployment, so nothing has changed. Check the path"));
         for (SourceFolder folder : folders) {
             folder.manifest().checkProject(console.terminal().chosenProject());
-            if (folder.source().startsWith(Places.UPLOAD)
+            if (request.isFolder()
+                    && folder.source().startsWith(Places.UPLOAD)
                     && !(folder.isEmpty() && folder.manifest().project().isEmpty()))
                 throw new IllegalArgumentException("An uploaded folder needs a source. Name it in " + folder.manifest()
                         + ", or with the parameter source");

@@ -133,11 +133,11 @@ public record PreviewActions(Console console, WorkflowActions files, Predicate<S
             case WORKFLOW -> answers.ofWorkflow(name);
             case ASSET -> answers.ofAsset(name);
             case FILE ->
-                files.withFiles(List.of(Path.of(name)), environment, loaded -> {
+                files.withFile(Path.of(name), environment, loaded -> {
                     if (isYaml && as.isEmpty()) {
                         var _ = onlyKind(name, true);
                     }
-                    return answers.ofFile(loaded.getFirst(), environment);
+                    return answers.ofFile(loaded, environment);
                 });
         };
     }

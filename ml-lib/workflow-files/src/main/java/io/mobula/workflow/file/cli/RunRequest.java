@@ -24,23 +24,17 @@ record RunRequest(
         Optional<String> kept,
         Optional<IfChanged> ifChanged) {
     RunRequest {
-        if (continued.isPresent() && retried.isPresent())
-            throw new IllegalArgumentException("run takes either --continue or --retry");
         if (!slice.from().isEmpty() && kept.isPresent())
-            throw new IllegalArgumentException("--retry takes either --from or --keep");
+            throw new IllegalArgumentException("A retry takes either --from or --keep");
         if (retried.isEmpty() && kept.isPresent())
             throw new IllegalArgumentException("--keep belongs to `mobula runs retry`");
         if (retried.isEmpty() && ifChanged.isPresent())
             throw new IllegalArgumentException("--if-changed belongs to `mobula runs retry`");
-        List<String> again =
-                slice.from().stream().limit(retried.isPresent() ? 1 : 0).toList();
-        if ((continued.isPresent() || retried.isPresent())
-                && !slice.equals(new StoredSlice(List.of(), again, List.of(), false)))
-            throw new IllegalArgumentException("A run keeps its slice. --retry takes one --from, and --continue none");
-        if ((continued.isPresent() || retried.isPresent())
-                && ((input.isPresent() && continued.isPresent()) || key.isPresent() || scheduledFor.isPresent()))
-            throw new IllegalArgumentException(
-                    "A run keeps its input, key and time. Leave them out with --continue and --retry");
+        List<String> again = slice.from().stream().limit(1).toList();
+        if (retried.isPresent() && !slice.equals(new StoredSlice(List.of(), again, List.of(), false)))
+            throw new IllegalArgumentException("A run keeps its slice, so a retry takes one --from");
+        if (retried.isPresent() && (key.isPresent() || scheduledFor.isPresent()))
+            throw new IllegalArgumentException("A run keeps its input, key and time. Leave them out of a retry");
     }
 
     static RunRequest toContinue(String id) {

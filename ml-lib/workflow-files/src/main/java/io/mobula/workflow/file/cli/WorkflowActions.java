@@ -13,13 +13,9 @@ import io.mobula.workflow.library.ChosenChange;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,6 +34,7 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
     private static final String ENVIRONMENT = "An environment of mobula.yaml or the catalog.";
     private static final String WORKFLOW = "The name of a registered workflow.";
     private static final int WRONG_FILE = 2;
+    private static final int SHOWN_HASH_CHARS = 12;
 
     /** Reads a file, and adds its class path to the jars. */
     public interface Reader {
@@ -50,33 +47,16 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment) {
         int exitCode = 0;
         for (Path path : paths)
-            exitCode |= withFiles(List.of(path), environment, files -> {
-                var workflow = files.getFirst().workflow();
+            exitCode |= withFile(path, environment, file -> {
+                var workflow = file.workflow();
                 console.print("%s is valid: workflow %s, hash %s"
-                        .formatted(path, workflow.name(), Registrar.brief(workflow.fingerprint())));
+                        .formatted(
+                                path,
+                                workflow.name(),
+                                workflow.fingerprint().hash().substring(0, SHOWN_HASH_CHARS)));
                 return 0;
             });
         return exitCode;
-    }
-
-    @Command(name = "plan", hidden = true, description = "An earlier spelling of `mobula plan FILE`.")
-    int plan(
-            @Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths,
-            @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
-            @Option(names = "--source", paramLabel = "NAME", description = ApplyActions.SOURCE) Optional<String> source,
-            @Option(names = "--take-over", description = ApplyActions.TAKE_OVER) boolean takesOver,
-            @Option(names = "--drop-waiting", description = ApplyActions.DROP_WAITING) boolean dropsWaiting) {
-        return withFiles(paths, environment, new Registrar(console, source, takesOver, dropsWaiting)::plan);
-    }
-
-    @Command(name = "apply", hidden = true, description = "An earlier spelling of `mobula apply FILE`.")
-    int apply(
-            @Parameters(paramLabel = "FILE", arity = "1..*", description = FILES) List<Path> paths,
-            @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
-            @Option(names = "--source", paramLabel = "NAME", description = ApplyActions.SOURCE) Optional<String> source,
-            @Option(names = "--take-over", description = ApplyActions.TAKE_OVER) boolean takesOver,
-            @Option(names = "--drop-waiting", description = ApplyActions.DROP_WAITING) boolean dropsWaiting) {
-        return withFiles(paths, environment, new Registrar(console, source, takesOver, dropsWaiting)::apply);
     }
 
     @Command(name = "versions", description = "List the kept versions of a workflow.")
@@ -134,7 +114,6 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                             paramLabel = "TIME",
                             description = "The value of run.scheduled. Default: now.")
                     Optional<String> scheduledFor,
-            @Option(names = "--continue", paramLabel = "RUN", hidden = true) Optional<String> continued,
             @Option(names = "--retry", paramLabel = "RUN", hidden = true) Optional<String> retried,
             @Option(names = "--up-to", paramLabel = "ASSET", description = SliceOptions.UP_TO) @Nullable
                     List<String> upTo,
@@ -142,7 +121,6 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
                     List<String> only,
             @Option(names = "--missing-assets", description = SliceOptions.MISSING) boolean missing,
-            @Option(names = "--missing", hidden = true) boolean earlierMissing,
             @Option(names = "--keep", paramLabel = "STEP", hidden = true) Optional<String> kept,
             @Option(names = "--if-changed", paramLabel = "CHOICE", hidden = true) Optional<String> ifChanged,
             @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
@@ -155,15 +133,15 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                 input.map(WorkflowActions::inputText),
                 key,
                 scheduledFor,
-                continued,
+                Optional.empty(),
                 retried,
-                SliceOptions.of(upTo, from, only, missing || earlierMissing),
+                SliceOptions.of(upTo, from, only, missing),
                 kept,
                 ifChanged.map(ChosenChange::parse));
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         Console place = place(new Console(console.terminal(), local), detach);
-        return withFiles(List.of(path), environment, files -> {
-            var run = new FileRun(place, files.getFirst(), environment, request, printer, detach);
+        return withFile(path, environment, file -> {
+            var run = new FileRun(place, file, environment, request, printer, detach);
             if (isDryRun) return place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
             return run.execute();
         });
@@ -174,10 +152,10 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         RunRequest request = retry.unlessEnded() ? RunRequest.toContinue(retry.run()) : RunRequest.toRetry(retry);
         var printer = new ResultPrinter(console.terminal(), retry.showsSecrets());
         Console place = place(console, retry.detaches());
-        return withFiles(
-                List.of(retry.file()),
+        return withFile(
+                retry.file(),
                 retry.environment(),
-                files -> new FileRun(place, files.getFirst(), retry.environment(), request, printer, retry.detaches())
+                file -> new FileRun(place, file, retry.environment(), request, printer, retry.detaches())
                         .retryOrContinue());
     }
 
@@ -212,25 +190,22 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
         }
     }
 
-    /** Runs the action unless a file has mistakes. A session that it opens sends the files' jars to the nodes. */
-    int withFiles(List<Path> paths, Optional<String> environment, ToIntFunction<List<LoadedFile>> action) {
+    /** Runs the action unless the file has mistakes. A session that it opens sends the file's jars to the nodes. */
+    int withFile(Path path, Optional<String> environment, ToIntFunction<LoadedFile> action) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         try (var jars = new FileJars()) {
-            var files = new ArrayList<LoadedFile>();
-            for (Path path : paths) {
-                try {
-                    files.add(reader.read(path, jars, environment));
-                    files.getLast().warnings().forEach(console::warn);
-                } catch (WorkflowFileException mistakes) {
-                    Refusals.tell(console, mistakes);
-                }
+            LoadedFile file;
+            try {
+                file = reader.read(path, jars, environment);
+            } catch (WorkflowFileException mistakes) {
+                Refusals.tell(console, mistakes);
+                return WRONG_FILE;
             }
-            if (files.size() < paths.size()) return WRONG_FILE;
-            checkTogether(files, environment, jars.getURLs());
+            file.warnings().forEach(console::warn);
             if (jars.getURLs().length > 0) thread.setContextClassLoader(jars);
-            files.forEach(file -> file.neededFolder().ifPresent(console.terminal()::offer));
-            return action.applyAsInt(files);
+            file.neededFolder().ifPresent(console.terminal()::offer);
+            return action.applyAsInt(file);
         } catch (Mistake inManifest) {
             Refusals.tell(console, inManifest);
             return WRONG_FILE;
@@ -238,24 +213,6 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
             throw new UncheckedIOException(failure);
         } finally {
             thread.setContextClassLoader(before);
-        }
-    }
-
-    /** One session has one class path, and that decides which program runs a workflow. */
-    private void checkTogether(List<LoadedFile> files, Optional<String> environment, URL[] jars) throws IOException {
-        var named = new HashMap<String, Path>();
-        for (LoadedFile file : files) {
-            Path other = named.put(file.name(), file.path());
-            if (other != null)
-                throw new IllegalArgumentException(PrintableText.of(
-                        other + " and " + file.path() + " both have the name " + file.name() + ". Rename one"));
-            if (jars.length == 0 || files.size() == 1) continue;
-            try (var own = new FileJars()) {
-                var _ = reader.read(file.path(), own, environment);
-                if (!Arrays.toString(own.getURLs()).equals(Arrays.toString(jars)))
-                    throw new IllegalArgumentException(PrintableText.of(file.path()
-                            + " has another class-path than the other files. Give only files with the same one"));
-            }
         }
     }
 }

@@ -104,10 +104,6 @@ final class WorkflowChange {
         return file.name();
     }
 
-    Optional<Claim> owner() {
-        return owner;
-    }
-
     boolean isNew() {
         return !state.workflows().containsKey(name());
     }

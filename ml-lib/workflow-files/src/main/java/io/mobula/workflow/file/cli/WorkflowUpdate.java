@@ -3,6 +3,7 @@ package io.mobula.workflow.file.cli;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
+import io.mobula.notification.Notifications;
 import io.mobula.run.VersionStore;
 import io.mobula.run.log.Claim;
 import io.mobula.run.record.RecordJournal;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -249,11 +251,22 @@ final class WorkflowUpdate {
         });
     }
 
+    /** Comes after all files, because a trigger may watch one from a later file. Leaves out those that the plan has warned of. */
     List<String> triggerProblems() {
-        return Registrar.triggerProblems(
-                mobula,
-                Stream.concat(changes.keySet().stream(), removals.keySet().stream())
-                        .collect(Collectors.toSet()),
-                brokenReferences());
+        Set<String> workflows = Stream.concat(changes.keySet().stream(), removals.keySet().stream())
+                .collect(Collectors.toSet());
+        Set<String> reported = brokenReferences().watchers();
+        Stream<String> ofTriggers = Triggers.on(mobula).list().stream()
+                .filter(trigger -> workflows.contains(trigger.workflow())
+                        && !reported.contains(trigger.name())
+                        && !trigger.problem().isEmpty())
+                .map(trigger -> "Warning about trigger " + trigger.name() + ": " + trigger.problem() + ".");
+        Stream<String> ofNotifications = Notifications.on(mobula).list().stream()
+                .filter(rule ->
+                        rule.notification().workflow().map(workflows::contains).orElse(true)
+                                && !rule.problem().isEmpty())
+                .map(rule -> "Warning: the messages of notification " + rule.name() + " do not arrive: "
+                        + rule.problem() + ".");
+        return Stream.concat(ofTriggers, ofNotifications).toList();
     }
 }

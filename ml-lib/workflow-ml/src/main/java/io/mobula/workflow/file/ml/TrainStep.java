@@ -58,7 +58,7 @@ public final class TrainStep implements RecipeKind {
             StepSetting.of("retry", INTEGER, "How often the group starts again after a failure. Default: 3.")
                     .literal()
                     .optional(),
-            StepSetting.of("restarts", INTEGER, "An earlier spelling of retry.")
+            StepSetting.of("restarts", INTEGER, "The same as retry. Stored workflow files have it.")
                     .literal()
                     .renamedTo("retry"),
             ChangeKey.SETTING,
