@@ -94,7 +94,7 @@ public record LocalUpgrade(UpgradeRequest request, Console console) {
 
     private static CommandFailed unchanged(CommandFailed cause) {
         return new CommandFailed(
-                "%s%nThe cluster is stopped, and its data is unchanged. Fix the cause and run the command again, or run `mobula cluster up` with the earlier release."
+                "%s%nThe cluster is stopped, and its data is unchanged. Fix the cause and run the command again, or run `mobula cluster up` with the old installation."
                         .formatted(cause.getMessage()),
                 cause);
     }
@@ -103,7 +103,7 @@ public record LocalUpgrade(UpgradeRequest request, Console console) {
         backups(UpgradeRequest.BACKUP_PREFIX + "*.zip").stream()
                 .max(Comparator.naturalOrder())
                 .ifPresent(newest -> {
-                    console.line("To go back, run these commands with the earlier release:");
+                    console.line("To go back, run these commands with the old installation:");
                     console.line("  mobula cluster down --dir " + quoted(folder().dir()));
                     console.line("  mobula backup restore " + quoted(newest) + " --dir NEW_FOLDER");
                     console.line("  mobula cluster up --dir NEW_FOLDER");

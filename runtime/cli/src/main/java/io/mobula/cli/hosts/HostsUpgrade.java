@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record HostsUpgrade(UpgradeRequest request, Inventory inventory, Console console) {
     private static final String UNCHANGED =
-            "Fix the cause, then run the command again. Or run `mobula cluster up` with the earlier release.";
+            "Fix the cause, then run the command again. Or run `mobula cluster up` with the old installation.";
 
     /** Copies this installation to all hosts. Then stops and saves the nodes that another one has started last. */
     public void stopAndBackUp() throws InterruptedException {
@@ -41,7 +41,7 @@ public record HostsUpgrade(UpgradeRequest request, Inventory inventory, Console 
         }
         console.line("To go back, run `mobula cluster down`. Then run this in the folder of each host:");
         console.line("  mv data data-upgraded && tar -xzf backups/NEWEST_FILE");
-        console.line("Then run `mobula cluster up` with the earlier release.");
+        console.line("Then run `mobula cluster up` with the old installation.");
     }
 
     /** Returns the hosts whose node runs from another installation, or has done so last. */

@@ -123,6 +123,7 @@ class HostsProcessIT {
                 "mkdir next; cd $PRODUCT; cp -r --parents mobula bin/common.sh bin/find-jdk bin/warm.sh dist/lib ~/next");
         lab.succeeds("ssh b 'kill $(cut -d \" \" -f 1 .mobula-hosts/*/b/process)'");
         lab.await("mobula status | grep 'host b is not in the cluster'");
+        lab.await("ssh b '[ ! -d /proc/$(cut -d \" \" -f 1 .mobula-hosts/*/b/process)/cwd ]'");
 
         lab.fails("next/mobula cluster up", "runs another build of Mobula, so no node was started");
 

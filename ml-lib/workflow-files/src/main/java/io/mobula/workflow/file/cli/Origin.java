@@ -43,7 +43,7 @@ record Origin(String source, String file) {
     /** The message if this source may not replace a definition. */
     String refusal(String title, Optional<Claim> owner) {
         if (owner.isEmpty())
-            return "The %s exists, and no source owns it: a program, another command or an earlier release has made it. To replace it and give it to the source '%s', add --take-over"
+            return "The %s exists, and no source owns it: a program or another command has made it. To replace it and give it to the source '%s', add --take-over"
                     .formatted(title, source);
         return "The %s belongs to the source '%s', and this file is of '%s'. Choose another name or project, or replace it with --take-over. If both are the same source, name it in a %s"
                 .formatted(title, owner.get().source(), source, Manifest.FILE);

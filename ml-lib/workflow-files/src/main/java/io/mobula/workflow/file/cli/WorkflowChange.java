@@ -157,7 +157,7 @@ final class WorkflowChange {
 
     /**
      * The refusal of a forgotten {@code --env}, which would move the workflow's data to the catalog's base. Unlike a
-     * manifest, a catalog needs no choice before the first one, because released commands use its base.
+     * manifest, a catalog needs no choice before the first one, because its base is the default.
      */
     Optional<String> forgottenEnvironment() {
         LoadedFile.Environments environments = file.environments();
