@@ -177,7 +177,7 @@ class DeploymentFileTest {
             cpu: 0         | cpu: -1            | 13:22: An amount of -1.0
             {port: 0}      | {host: here}       | 2:9: "port" is missing
             {port: 0}      | {port: 0, cors: [a.org]} | 2:26: 'a.org' is not an origin
-            max-queued: 64 | inference-batched: infer | 15:24: Deployment greeter already has a route infer
+            max-queued: 64 | inference-batched: infer | 15:24: Deployment greeter already has a route for inference
             class-path: .  | class-path: a.jar  | 1:13:
             /one: one}     | /one: one]         | 6:21: this is not YAML
             """)
