@@ -29,7 +29,7 @@ public final class CallMarks {
      */
     public static boolean isUnlisted(Body call, String actorClass) {
         if (call.isValue() && call.self() instanceof NamedBody named && named.isUnlisted()) return true;
-        if (!actorClass.startsWith(MOBULA)) return false;
+        if (!actorClass.startsWith(MOBULA) && !call.code().ownerName().startsWith(MOBULA)) return false;
         Class<?> owner = call.resolved().owner;
         String name = call.code().name();
         try {

@@ -91,7 +91,7 @@ public sealed interface ShardRequest {
 
     /**
      * A send in the form in which shards store it. If it fails and is not within a {@link Once}, the receiver keeps it
-     * (KEY-11). Since protocol version 7, like the next six requests.
+     * (KEY-11).
      *
      * @param classFiles have the lambda, if the sender's present version lacks it (KEY-14)
      */

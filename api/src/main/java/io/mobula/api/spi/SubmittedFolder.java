@@ -251,8 +251,7 @@ public record SubmittedFolder(Path path) {
     private static ProgramFiles program() throws IOException {
         return Providers.get()
                 .programFiles()
-                .orElseThrow(() -> new IOException(
-                        "No files travel. Remove MOBULA_FILES=off, or finish the upgrade of the cluster"));
+                .orElseThrow(() -> new IOException("No files travel. Remove MOBULA_FILES=off"));
     }
 
     /** All that is here has left the user's machine already, so the other nodes may have it too. */

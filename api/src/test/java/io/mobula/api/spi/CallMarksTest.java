@@ -48,6 +48,7 @@ class CallMarksTest {
         assertTrue(isUnlisted(Inbox.class, _ -> 1));
         assertTrue(isUnlisted(Server.class, Server::load));
         assertTrue(isUnlisted(Server.class, poll()));
+        assertTrue(CallMarks.isUnlisted(Body.of(poll()), "shop.Cart"));
         assertTrue(isUnlisted(String.class, new Quiet(true)));
     }
 

@@ -44,9 +44,6 @@ public final class Engine {
     /** Has a number that grows from release to release. Libraries without it count as 0. */
     private static final String REVISION = "io/mobula/run/revision.txt";
 
-    /** Releases without this class speak protocol version 1. */
-    private static final String SINCE_PROTOCOL_2 = "io/mobula/serve/Autoscaling.class";
-
     /** The age of a job's libraries, compared with the node's. */
     enum Age {
         OLDER,
@@ -71,15 +68,7 @@ public final class Engine {
         return entry.url(RUNS).isPresent() || entry.url(SERVING).isPresent();
     }
 
-    /** Whether a driver with these libraries can no longer connect, even if the control log still lists it. */
-    static boolean isTooOldToConnect(List<CodeEntry> job) {
-        return CodeEntry.firstWith(job, SERVING)
-                .filter(entry -> entry.url(SINCE_PROTOCOL_2).isEmpty())
-                .isPresent();
-    }
-
     static Age age(List<CodeEntry> job, List<CodeEntry> node) throws IOException {
-        if (CodeEntry.firstWith(job, RUNS).isEmpty()) return Age.SAME;
         int lead = revision(job) - revision(node);
         return lead == 0 ? Age.SAME : lead > 0 ? Age.NEWER : Age.OLDER;
     }

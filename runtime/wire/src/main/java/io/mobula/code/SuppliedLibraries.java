@@ -70,8 +70,7 @@ final class SuppliedLibraries {
         if (nodeEngine.stream().noneMatch(Engine::isIn)) return;
         Engine.Age age = Engine.age(entries, nodeEngine);
         // A driver with older libraries cannot connect, even if the control log still lists it.
-        boolean driverNeedsIt =
-                driver == Driver.RUNS_SHIPPED_ENGINE && age != Engine.Age.OLDER && !Engine.isTooOldToConnect(entries);
+        boolean driverNeedsIt = driver == Driver.RUNS_SHIPPED_ENGINE && age != Engine.Age.OLDER;
         if (engineIsLost || (age != Engine.Age.NEWER && !driverNeedsIt)) replaceEngine(engineJars, nodeEngine);
         else if (age != Engine.Age.SAME) return; // another release keeps the libraries that it was built with
         addLibraries();

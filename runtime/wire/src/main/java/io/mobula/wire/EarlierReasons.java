@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads the reasons that the releases up to {@code f9ca2fbd} have sent and logged as a text alone. The codecs ask this
- * class only if a message lacks the fields of a reason. Those releases also read these texts, so today's texts must begin
- * with the same words for as long as protocol version 5 is spoken (ADR 103).
+ * Reads the reasons that the releases up to {@code f9ca2fbd} have logged as a text alone. The codecs ask this
+ * class only if a record of the control log lacks the fields of a reason (ADR 103).
  *
  * <p>The other earlier formats are in a library, on which the runtime cannot depend.
  */

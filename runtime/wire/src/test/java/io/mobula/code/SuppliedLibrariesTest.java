@@ -26,7 +26,6 @@ class SuppliedLibrariesTest {
     private static final String DECIDER = "io/mobula/run/Decider.class";
     private static final String REVISION = "io/mobula/run/revision.txt";
     private static final String SERVE = "io/mobula/serve/Serve.class";
-    private static final String AUTOSCALING = "io/mobula/serve/Autoscaling.class";
     private static final String REMOVED = "io/mobula/run/Removed.class";
     private static final String NETTY = "io/netty/util/Version.class";
     private static final String SETTINGS = "settings.txt";
@@ -102,7 +101,7 @@ class SuppliedLibrariesTest {
 
     @Test
     void anOlderNodeReplacesNothing() throws IOException {
-        ship(jar("program.jar", Map.of(DECIDER, "job", REVISION, "10", SERVE, "job", AUTOSCALING, "job")));
+        ship(jar("program.jar", Map.of(DECIDER, "job", REVISION, "10", SERVE, "job")));
         driverIsDead = true;
         assertEquals(List.of("job", "job", "none"), sources(manifest(), DECIDER, SERVE, NETTY));
     }
