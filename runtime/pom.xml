@@ -13,6 +13,7 @@
 
   <modules>
     <module>bytecode</module>
+    <module>migration</module>
     <module>core</module>
     <module>sim</module>
     <module>wire</module>

@@ -152,6 +152,11 @@
       </dependency>
       <dependency>
         <groupId>io.mobula</groupId>
+        <artifactId>mobula-migration</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
         <artifactId>mobula-sim</artifactId>
         <version>${project.version}</version>
       </dependency>

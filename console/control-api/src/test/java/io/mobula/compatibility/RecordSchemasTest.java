@@ -24,7 +24,7 @@ class RecordSchemasTest {
 
     private static final List<String> HEAD = """
             // The records in the journal of runs (docs/adr/0097-records-with-schemas.md).
-            // A record is the byte 2, its Kind as a varint, and then the message that the Kind names.
+            // A record is the byte 3, its Kind as a varint, and then the message that the Kind names.
             // RecordSchemasTest writes this file from the Java records of the same names, which explain the fields.
             syntax = "proto2";
 

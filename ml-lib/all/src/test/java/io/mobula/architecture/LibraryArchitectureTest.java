@@ -20,7 +20,6 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Step;
 import io.mobula.api.spi.Transaction;
 import io.mobula.api.spi.Transitions;
-import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.file.WorkflowFile;
 import java.io.IOException;
@@ -248,28 +247,6 @@ class LibraryArchitectureTest {
                         "software.amazon.awssdk.identity.spi..",
                         "software.amazon.awssdk.utils.builder..")
                 .because("the rest of the SDK finds the credentials of a node, which a trigger must not get")
-                .check(all);
-    }
-
-    @Test
-    void theEarlierFormatsStandApartFromTodaysRecords() {
-        String earlier = "io.mobula.run.earlier";
-        atLeast(10, earlier);
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(earlier)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(earlier)
-                .check(all);
-        classes()
-                .that()
-                .resideInAPackage(earlier)
-                .should()
-                .onlyDependOnClassesThat(resideInAnyPackage(
-                                earlier, "io.mobula.run.record", "io.mobula.api..", "java..", "org.jspecify..")
-                        .or(belongToAnyOf(Streams.class)))
-                .because("they must stay as they are when records change")
                 .check(all);
     }
 

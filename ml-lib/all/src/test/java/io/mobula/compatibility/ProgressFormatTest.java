@@ -166,7 +166,7 @@ class ProgressFormatTest {
     @Test
     void entriesOfUnknownKindsAreSkippedInBothFormats(@TempDir Path folder) {
         byte[] earlier = EarlierBytes.of("01 63");
-        byte[] later = EarlierBytes.of("02 60 9a06 00"); // the variant 99 of a TrainUpdate
+        byte[] later = EarlierBytes.of("03 60 9a06 00"); // the variant 99 of a TrainUpdate
         assertEquals(Optional.empty(), RecordCodec.readIfKnown(earlier, SweepUpdate.class));
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
             RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));

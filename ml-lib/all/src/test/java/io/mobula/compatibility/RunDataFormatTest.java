@@ -105,7 +105,7 @@ class RunDataFormatTest {
 
     @Test
     void anEntryOfAnUnknownKindIsRefused() {
-        for (String hex : List.of("01 63", "02 61 9a06 00"))
+        for (String hex : List.of("01 63", "02 61 9a06 00", "03 61 9a06 00"))
             assertThrows(UnreadableRecord.class, () -> RecordCodec.read(EarlierBytes.of(hex), SweepEntry.class));
     }
 

@@ -14,7 +14,6 @@ import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.Field;
-import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
 import io.mobula.run.view.LineDiff;
@@ -45,12 +44,7 @@ record VersionContents(
     /** The files and the shared variables of a version as they are saved. */
     @StoredRecord(46)
     record SourceFiles(
-            @Field(1) Map<String, byte[]> byPath, @Field(2) Map<String, byte[]> variables) implements MovedFact.Owner {
-        @Override
-        public Optional<MovedFact> movedFact() {
-            return variables.isEmpty() ? Optional.of(MovedFact.VARIABLES_AMONG_FILES) : Optional.empty();
-        }
-    }
+            @Field(1) Map<String, byte[]> byPath, @Field(2) Map<String, byte[]> variables) {}
 
     static VersionContents of(Workflow<?, ?> workflow, RunStorage storage) {
         var files = new LinkedHashMap<String, byte[]>();

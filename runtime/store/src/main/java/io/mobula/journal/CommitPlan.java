@@ -1,6 +1,7 @@
 package io.mobula.journal;
 
 import io.mobula.api.spi.Journal;
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.Transaction;
 import java.util.HashMap;
@@ -22,9 +23,12 @@ final class CommitPlan {
     private final StreamIndex index;
     private final Map<String, Planned> streams = new HashMap<>();
     private final Frame frame = new Frame();
+    private final boolean isOld;
     private long number;
 
-    CommitPlan(StreamIndex index, long lastTransaction) {
+    /** @param isOld whether the records need the {@link JournalMigration} */
+    CommitPlan(StreamIndex index, long lastTransaction, boolean isOld) {
+        this.isOld = isOld;
         this.index = index;
         this.number = lastTransaction;
     }
@@ -52,11 +56,13 @@ final class CommitPlan {
                 return;
             }
             case Transaction.SetHeader set -> {
-                stream.header = set.header();
+                stream.header = isOld ? Migration.get().headerOf(name, set.header()) : set.header();
                 frame.add(name, number, new Item.Header(stream.header));
             }
-            case Transaction.Append append ->
-                frame.add(name, number, new Item.RecordAt(stream.records++, append.record()));
+            case Transaction.Append append -> {
+                var record = new Item.RecordAt(stream.records++, append.record());
+                frame.add(name, number, isOld ? JournalMigration.migrate(name, record) : record);
+            }
             case Transaction.Keep keep -> {
                 // The new version needs an item that carries it.
                 if (keep.files().isEmpty()) frame.add(name, number, new Item.Header(stream.header));

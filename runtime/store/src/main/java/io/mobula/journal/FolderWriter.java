@@ -90,7 +90,7 @@ final class FolderWriter {
 
     private void run() {
         try (var lock = new WriterLock(folder);
-                var store = SegmentStore.open(folder, rule.segmentBytes(), SegmentStore.Forcing.EVERY_FRAME)) {
+                var store = openStore(lock)) {
             try (var _ = lock.acquire()) {
                 store.recover();
             }
@@ -112,6 +112,14 @@ final class FolderWriter {
         } finally {
             ended.complete(null);
         }
+    }
+
+    private SegmentStore openStore(WriterLock lock) throws IOException {
+        if (JournalMigration.isNeeded(folder))
+            try (var _ = lock.acquire()) {
+                JournalMigration.ofFolder(folder, rule);
+            }
+        return SegmentStore.open(folder, rule.segmentBytes(), SegmentStore.Forcing.EVERY_FRAME);
     }
 
     /** Commits queued transactions as one batch, and returns its size in bytes. */

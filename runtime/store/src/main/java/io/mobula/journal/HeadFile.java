@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A small file that says where the acknowledged frames begin and end. It tells other processes of new frames, and it
@@ -17,6 +18,7 @@ import java.util.Optional;
  */
 final class HeadFile implements Closeable {
     static final String NAME = "head";
+    private static final int MAX_READS = 1_000;
     private static final int SUMMED_BYTES = Integer.BYTES + Long.BYTES;
 
     /**
@@ -26,10 +28,12 @@ final class HeadFile implements Closeable {
      */
     record Head(int firstSegment, long end) {}
 
+    private final Path path;
     private final RandomAccessFile file;
 
     HeadFile(Path folder) throws IOException {
-        file = new RandomAccessFile(folder.resolve(NAME).toFile(), "rw");
+        path = folder.resolve(NAME);
+        file = new RandomAccessFile(path.toFile(), "rw");
     }
 
     /** Reads the file. Empty if the file is new or damaged, or if another process is writing it at this moment. */
@@ -42,6 +46,16 @@ final class HeadFile implements Closeable {
         return in.getInt() == Encoder.checksum(0, Arrays.copyOf(bytes, SUMMED_BYTES))
                 ? Optional.of(head)
                 : Optional.empty();
+    }
+
+    /** Like {@link #read}, but waits for a process that is writing the file. */
+    Head readWhole() throws IOException {
+        for (int attempt = 0; attempt < MAX_READS; attempt++) {
+            Optional<Head> head = read();
+            if (head.isPresent()) return head.get();
+            LockSupport.parkNanos(1_000_000);
+        }
+        throw JournalErrors.damaged(path, "does not match its checksum");
     }
 
     void write(Head head) throws IOException {

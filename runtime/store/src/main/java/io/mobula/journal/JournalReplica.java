@@ -49,7 +49,9 @@ public final class JournalReplica implements Closeable {
 
     static JournalReplica open(Path folder, Optional<Path> snapshot, SpaceRule rule) throws IOException {
         ClientTable clients = snapshot.isPresent() ? ClientTable.load(snapshot.get()) : new ClientTable();
-        if (snapshot.isPresent()) copySegments(snapshot.get(), folder);
+        if (snapshot.isPresent()) Segment.copy(snapshot.get(), folder, Segment.numbersIn(snapshot.get()));
+        boolean wasOld = JournalMigration.isNeeded(folder);
+        if (wasOld) JournalMigration.ofWorkingFolder(folder, rule);
         var store = SegmentStore.open(folder, rule.segmentBytes(), SegmentStore.Forcing.SEALED_SEGMENTS);
         try {
             store.recover();
@@ -57,14 +59,16 @@ public final class JournalReplica implements Closeable {
             store.close();
             throw e;
         }
-        return new JournalReplica(folder, rule, store, clients);
+        var replica = new JournalReplica(folder, rule, store, clients);
+        if (wasOld) replica.snapshotIsOld();
+        return replica;
     }
 
     /** Applies an entry of the log, and returns the answer for its client. */
     public synchronized byte[] apply(byte[] entry) throws IOException {
         WriteBatch batch = WriteBatch.decode(entry);
         Optional<BatchResult> earlier = clients.earlierResult(batch);
-        BatchResult result = earlier.isPresent() ? earlier.get() : commit(batch);
+        BatchResult result = earlier.isPresent() ? earlier.get() : commit(batch, WriteBatch.isOld(entry));
         store.wakeWatchers();
         reclaim(entry.length);
         var answer = new Encoder();
@@ -72,12 +76,18 @@ public final class JournalReplica implements Closeable {
         return answer.toBytes();
     }
 
-    private BatchResult commit(WriteBatch batch) throws IOException {
+    /** Asks for a new snapshot, so that the next start need not migrate again. */
+    private synchronized void snapshotIsOld() {
+        firstSegmentOfSnapshot = Math.min(firstSegmentOfSnapshot, store.firstSegment() - 1);
+    }
+
+    private BatchResult commit(WriteBatch batch, boolean isOld) throws IOException {
+        if (isOld) snapshotIsOld();
         var result = new BatchResult(
                 store.lastTransaction(), new byte[batch.transactions().size()]);
         List<Transaction> accepted =
                 batch.transactions().stream().flatMap(Optional::stream).toList();
-        var numbers = store.commit(accepted).iterator();
+        var numbers = store.commit(accepted, isOld).iterator();
         for (int i = 0; i < result.outcomes().length; i++) {
             if (batch.transactions().get(i).isEmpty()) result.outcomes()[i] = BatchResult.NO_SPACE;
             else result.outcomes()[i] = numbers.next().isPresent() ? BatchResult.COMMITTED : BatchResult.OTHER_VERSION;
@@ -133,7 +143,7 @@ public final class JournalReplica implements Closeable {
     }
 
     private void copyState(Path target) throws IOException {
-        copySegments(folder, target);
+        Segment.copy(folder, target, Segment.numbersIn(folder));
         clients.save(target);
     }
 
@@ -154,25 +164,6 @@ public final class JournalReplica implements Closeable {
     /** One page of all streams, from the first one after this name. */
     public List<Journal.Stream> list(String after) {
         return store.list("", after);
-    }
-
-    private static void copySegments(Path from, Path to) throws IOException {
-        Files.copy(from.resolve(HeadFile.NAME), to.resolve(HeadFile.NAME));
-        List<Integer> numbers = Segment.numbersIn(from);
-        for (int number : numbers) {
-            boolean sealed = number < numbers.getLast();
-            if (!sealed || !tryLink(Segment.path(to, number), Segment.path(from, number)))
-                Files.copy(Segment.path(from, number), Segment.path(to, number));
-        }
-    }
-
-    private static boolean tryLink(Path link, Path existing) {
-        try {
-            Files.createLink(link, existing);
-            return true;
-        } catch (IOException | UnsupportedOperationException noHardLinks) {
-            return false;
-        }
     }
 
     /** Whether the view of any project has a stream whose name begins with the prefix. */

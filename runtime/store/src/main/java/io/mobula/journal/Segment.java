@@ -2,6 +2,7 @@ package io.mobula.journal;
 
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.system.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -30,7 +31,11 @@ final class Segment implements Closeable {
     static final int FRAME_PREFIX_BYTES = 8;
 
     private static final long MAGIC = 0x4d6f62756c614a6cL; // "MobulaJl"
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
+
+    /** The same frames, with records that need the {@link JournalMigration}. */
+    private static final int OLD_FORMAT = 1;
+
     private static final Pattern NAME = Pattern.compile("\\d{9}\\.segment");
 
     /**
@@ -52,6 +57,7 @@ final class Segment implements Closeable {
     private long allocatedBytes;
 
     private long transactionBefore;
+    private boolean isOld;
 
     private Segment(int number, Path path) throws IOException {
         this.number = number;
@@ -103,6 +109,15 @@ final class Segment implements Closeable {
                 .write(out -> out.write(header.toBytes()));
     }
 
+    /** Copies the head and these segments, which end with the active one. The sealed ones never change, so they become hard links. */
+    static void copy(Path from, Path to, List<Integer> numbers) throws IOException {
+        Files.copy(from.resolve(HeadFile.NAME), to.resolve(HeadFile.NAME));
+        for (int number : numbers) {
+            if (number < numbers.getLast()) FileTrees.linkOrCopy(path(from, number), path(to, number));
+            else Files.copy(path(from, number), path(to, number));
+        }
+    }
+
     static Segment open(Path folder, int number) throws IOException {
         return new Segment(number, path(folder, number));
     }
@@ -117,9 +132,19 @@ final class Segment implements Closeable {
                 || header.getInt(summed) != Encoder.checksum(number, Arrays.copyOf(bytes, summed)))
             throw JournalErrors.damaged(path, "has a damaged header");
         int format = header.getInt();
-        if (format != FORMAT) throw JournalErrors.tooNew(path, format);
+        isOld = format == OLD_FORMAT;
+        if (format != FORMAT && !isOld) throw JournalErrors.tooNew(path, format);
         transactionBefore = header.getLong();
         return transactionBefore;
+    }
+
+    /** Call it after {@link #readHeader}. */
+    boolean isOld() {
+        return isOld;
+    }
+
+    int number() {
+        return number;
     }
 
     /** Call it after {@link #readHeader}. */

@@ -22,7 +22,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The segments of one folder and their index.
@@ -34,7 +33,6 @@ final class SegmentStore implements Closeable {
     static final int SEGMENT_BYTES = 16 << 20;
 
     private static final byte[] SEAL = {};
-    private static final int HEAD_READS = 1_000;
     private static final long RECENT_NANOS = 1_000_000;
 
     /** When frames are forced to disk. */
@@ -130,14 +128,14 @@ final class SegmentStore implements Closeable {
         requireOpen();
         long startNanos = System.nanoTime();
         while (true) {
-            Head head = readHead();
+            Head head = headFile.readWhole();
             try {
                 readUpTo(head);
                 caughtUpNanos = startNanos;
                 return;
             } catch (ObjectLostException e) {
                 // A segment may be missing because another process has just reclaimed it.
-                if (readHead().firstSegment() == head.firstSegment()) throw e;
+                if (headFile.readWhole().firstSegment() == head.firstSegment()) throw e;
             }
         }
     }
@@ -145,15 +143,6 @@ final class SegmentStore implements Closeable {
     /** Whether this store has all frames that other processes acknowledged until a millisecond ago. */
     boolean isRecent() {
         return System.nanoTime() - caughtUpNanos < RECENT_NANOS;
-    }
-
-    private Head readHead() throws IOException {
-        for (int attempt = 0; attempt < HEAD_READS; attempt++) {
-            Optional<Head> head = headFile.read();
-            if (head.isPresent()) return head.get();
-            LockSupport.parkNanos(1_000_000);
-        }
-        throw JournalErrors.damaged(folder.resolve(HeadFile.NAME), "does not match its checksum");
     }
 
     private void readUpTo(Head head) throws IOException {
@@ -211,7 +200,11 @@ final class SegmentStore implements Closeable {
         end = position + Segment.FRAME_PREFIX_BYTES + frame.length;
     }
 
-    private synchronized Segment active() {
+    synchronized Segment oldest() {
+        return segments.firstEntry().getValue();
+    }
+
+    synchronized Segment active() {
         return segments.lastEntry().getValue();
     }
 
@@ -229,10 +222,14 @@ final class SegmentStore implements Closeable {
 
     /** Writes the transactions as one frame, and returns the answer to each. */
     List<OptionalLong> commit(List<Transaction> transactions) throws IOException {
+        return commit(transactions, false);
+    }
+
+    List<OptionalLong> commit(List<Transaction> transactions, boolean areOld) throws IOException {
         var answers = new ArrayList<OptionalLong>(transactions.size());
         CommitPlan plan;
         synchronized (this) {
-            plan = new CommitPlan(index, lastTransaction);
+            plan = new CommitPlan(index, lastTransaction, areOld);
             for (Transaction transaction : transactions) answers.add(plan.add(transaction));
         }
         if (answers.stream().anyMatch(OptionalLong::isPresent)) append(plan.finish());
@@ -245,7 +242,7 @@ final class SegmentStore implements Closeable {
         write(frame);
     }
 
-    private void seal() throws IOException {
+    void seal() throws IOException {
         Segment.create(folder, Segment.numberOf(head().end()) + 1, lastTransaction());
         write(SEAL);
     }
@@ -313,7 +310,7 @@ final class SegmentStore implements Closeable {
 
     /** Whether a segment from before the last {@link Erasure} is left. */
     synchronized boolean isErasing() {
-        return segments.firstEntry().getValue().beginsBefore(Erasure.lastTransaction(this));
+        return oldest().beginsBefore(Erasure.lastTransaction(this));
     }
 
     /** Takes one step while the store {@link #isErasing}. */
@@ -327,9 +324,11 @@ final class SegmentStore implements Closeable {
      * contents.
      */
     private synchronized int copyLiveItems(long framePosition, Frame copies) throws IOException {
-        byte[] frame = segments.firstEntry().getValue().frame(Segment.offsetOf(framePosition));
+        byte[] frame = oldest().frame(Segment.offsetOf(framePosition));
+        boolean isOld = oldest().isOld();
         Frame.read(frame, framePosition, (stream, _, item, position) -> {
-            if (index.isLive(stream, item, position)) copies.add(stream, index.version(stream), item);
+            if (index.isLive(stream, item, position))
+                copies.add(stream, index.version(stream), isOld ? JournalMigration.migrate(stream, item) : item);
         });
         return frame.length;
     }

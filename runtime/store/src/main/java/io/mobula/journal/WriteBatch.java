@@ -16,7 +16,11 @@ import java.util.UUID;
  * @param transactions empty in place of each one that the leader has refused for lack of disk space, or for a project's limits
  */
 record WriteBatch(UUID client, long sequence, long knownTransaction, List<Optional<Transaction>> transactions) {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
+
+    /** The same layout, with records that need the {@link JournalMigration}. */
+    private static final int OLD_FORMAT = 1;
+
     private static final int NO_SPACE = -1;
 
     private static final int STREAM = 1;
@@ -89,10 +93,14 @@ record WriteBatch(UUID client, long sequence, long knownTransaction, List<Option
         }
     }
 
+    static boolean isOld(byte[] encoded) {
+        return encoded[0] == OLD_FORMAT;
+    }
+
     static WriteBatch decode(byte[] bytes) {
         var in = ByteBuffer.wrap(bytes);
         int format = in.get();
-        if (format != FORMAT)
+        if (format != FORMAT && format != OLD_FORMAT)
             throw new IllegalArgumentException("a newer release of Mobula wrote transactions in format " + format);
         var transactions = new ArrayList<Optional<Transaction>>();
         var batch = new WriteBatch(Encoder.getId(in), in.getLong(), in.getLong(), transactions);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The format of the files, and what becomes of damaged ones. */
 class SegmentStoreTest {
-    private static final String GOLDEN_SEGMENT = "4d6f62756c614a6c0000000100000000000000006213d9ea"
+    private static final String GOLDEN_SEGMENT = "4d6f62756c614a6c0000000200000000000000007bbcd5c3"
             + "0000005eeb11c9fc"
             + "010000000161000000000000000102000000016803000000002b464c590000000172"
             + "0100000001620000000000000001040000000266660000000000000007"
@@ -145,7 +145,7 @@ class SegmentStoreTest {
     void aNewerFormatIsNotCalledDamaged() throws IOException {
         append(1_000);
         byte[] header = Files.readAllBytes(Segment.path(folder, 1));
-        ByteBuffer.wrap(header).putInt(8, 2).putInt(20, Encoder.checksum(1, Arrays.copyOf(header, 20)));
+        ByteBuffer.wrap(header).putInt(8, 3).putInt(20, Encoder.checksum(1, Arrays.copyOf(header, 20)));
         Files.write(Segment.path(folder, 1), header);
 
         assertTrue(assertThrows(StartException.class, this::records).detail().contains("newer release"));

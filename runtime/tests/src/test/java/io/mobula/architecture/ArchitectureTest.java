@@ -218,6 +218,28 @@ class ArchitectureTest {
                 new Wall("node", List.of("boot", "cli")));
     }
 
+    /** The libraries cannot import it either: they do not compile against any module of the runtime. */
+    @Test
+    void theMigrationStandsApartFromLiveCode() {
+        String migration = "io.mobula.migration..";
+        atLeast(10, migration);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(migration)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(migration)
+                .check(all);
+        noClasses()
+                .that()
+                .resideInAPackage(migration)
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage("io.mobula..").and(not(resideInAnyPackage(migration, "io.mobula.api.."))))
+                .because("it must stay as it is when live code changes")
+                .check(all);
+    }
+
     @Test
     void theSimulatorRunsTheCoreAlone() {
         atLeast(10, "io.mobula.sim..");

@@ -30,6 +30,7 @@ public final class LibraryLoaders {
             "mobula-cluster-config",
             "mobula-control",
             "mobula-core",
+            "mobula-migration",
             "mobula-runtime",
             "mobula-session",
             "mobula-store",

@@ -10,6 +10,15 @@ import java.util.stream.Stream;
 public final class FileTrees {
     private FileTrees() {}
 
+    /** Gives a file that never changes a second name. Copies it where the file system has no hard links. */
+    public static void linkOrCopy(Path existing, Path target) throws IOException {
+        try {
+            Files.createLink(target, existing);
+        } catch (IOException | UnsupportedOperationException noHardLinks) {
+            Files.copy(existing, target);
+        }
+    }
+
     /** Deletes a folder with its contents, if it exists. Does not follow symbolic links. */
     public static void delete(Path folder) throws IOException {
         if (!Files.exists(folder)) return;

@@ -2,7 +2,6 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.SavedValue;
 import io.mobula.run.record.Field;
-import io.mobula.run.record.MovedFact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,8 +38,7 @@ public sealed interface RunEvent {
             @Field(6) Optional<PoolTicket> ticket,
             @Field(7) Map<String, String> assetVersions,
             @Field(8) Optional<RunCommand.Mark.As> mark,
-            @Field(9) OptionalLong endMillis)
-            implements MovedFact.Owner {
+            @Field(9) OptionalLong endMillis) {
         public Step(StepKind kind, long codeHash, String detail, int repeats, Optional<StepArguments> arguments) {
             this(
                     kind,
@@ -113,13 +111,6 @@ public sealed interface RunEvent {
                     Map.of(),
                     Optional.empty(),
                     OptionalLong.of(endMillis));
-        }
-
-        @Override
-        public Optional<MovedFact> movedFact() {
-            return kind == StepKind.SLEEP || kind == StepKind.LIMIT
-                    ? Optional.of(MovedFact.END_AS_DETAIL)
-                    : Optional.empty();
         }
 
         /** A step without a body. */

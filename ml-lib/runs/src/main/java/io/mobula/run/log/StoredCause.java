@@ -3,7 +3,6 @@ package io.mobula.run.log;
 import io.mobula.api.error.ObjectLostException;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.record.Field;
-import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
 import java.time.ZoneId;
@@ -26,8 +25,7 @@ public record StoredCause(
         @Field(3) List<String> files,
         @Field(4) Map<String, String> details,
         @Field(5) Optional<Slice> slice,
-        @Field(6) Optional<StoredInterval> interval)
-        implements MovedFact.Owner {
+        @Field(6) Optional<StoredInterval> interval) {
     /** The part of a graph that the run executes; the public {@code Slice} explains the components. */
     public record Slice(
             @Field(1) List<String> upTo,
@@ -52,13 +50,6 @@ public record StoredCause(
     /** The cause of a run of all steps. */
     public StoredCause(String kind, String source, List<String> files, Map<String, String> details) {
         this(kind, source, files, details, Optional.empty(), Optional.empty());
-    }
-
-    @Override
-    public Optional<MovedFact> movedFact() {
-        return interval.isEmpty() && details.isEmpty()
-                ? Optional.empty()
-                : Optional.of(MovedFact.INTERVAL_AMONG_DETAILS);
     }
 
     /**

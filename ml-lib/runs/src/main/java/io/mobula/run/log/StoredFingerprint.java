@@ -169,6 +169,7 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
         return values.save(RecordCodec.bytes(this), name);
     }
 
+    /** A saved text is an old record, which the codec migrates. */
     public static StoredFingerprint load(Value saved, Values values) {
         Object loaded = Objects.requireNonNull(values.load(saved));
         return RecordCodec.read(

@@ -2,9 +2,7 @@ package io.mobula.run.log;
 
 import io.mobula.run.log.Failure.Mark;
 import io.mobula.run.record.Field;
-import io.mobula.run.record.MovedFact;
 import io.mobula.run.record.StandIn;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,7 +23,7 @@ record StoredThrown(
         @Field(8) OptionalLong retryAfterMillis,
         @Field(9) boolean isOfDrain,
         @Field(10) Optional<CommandExit> exit)
-        implements StandIn<Failure.Thrown>, MovedFact.Owner {
+        implements StandIn<Failure.Thrown> {
 
     static StoredThrown of(Failure.Thrown thrown) {
         return new StoredThrown(
@@ -39,13 +37,6 @@ record StoredThrown(
                 thrown.retryAfterMillis() == 0 ? OptionalLong.empty() : OptionalLong.of(thrown.retryAfterMillis()),
                 thrown.has(Mark.DRAIN),
                 thrown.exit());
-    }
-
-    @Override
-    public Optional<MovedFact> movedFact() {
-        return exit.isEmpty() && types.contains(IOException.class.getName())
-                ? Optional.of(MovedFact.EXIT_IN_MESSAGE)
-                : Optional.empty();
     }
 
     @Override

@@ -4,9 +4,6 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A value that consists of numbered fields. Thread safety: any thread. */
@@ -51,13 +48,6 @@ abstract sealed class MessageType implements ValueType {
     }
 
     final @Nullable Object readFields(WireReader in) {
-        Object message = readAsWritten(in);
-        if (message == null) return null;
-        Optional<MovedFact> fact = MovedFact.of(message);
-        return fact.isEmpty() ? message : fact.get().reveal(message);
-    }
-
-    final @Nullable Object readAsWritten(WireReader in) {
         List<FieldType> all = fields();
         var found = new ArrayList<@Nullable List<@Nullable Object>>(all.size());
         for (int i = 0; i < all.size(); i++) found.add(null);
@@ -114,15 +104,6 @@ abstract sealed class MessageType implements ValueType {
             List<FieldType> fields = fields();
             RecordAccess record = access();
             for (int i = 0; i < fields.size(); i++) fields.get(i).write(record.component(message, i), out);
-        }
-
-        /** Changes a record by way of the bytes of its fields. */
-        @SuppressWarnings("unchecked") // the schema is that of the record's class
-        static <T> T translate(T record, UnaryOperator<byte[]> change) {
-            var schema = (OfRecord) Schemas.of(record.getClass());
-            var out = new WireWriter();
-            schema.writeFields(record, out);
-            return (T) Objects.requireNonNull(schema.readAsWritten(new WireReader(change.apply(out.toBytes()))));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.mobula.run.record;
 
+import io.mobula.api.spi.Migration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Thread safety: any thread.
  */
 public final class RecordCodec {
-    /** The first byte of every record with a schema. No record of an earlier format begins with it. */
-    public static final byte FORMAT = 2;
+    /** The first byte of every record. */
+    public static final byte FORMAT = 3;
 
     private static final Map<Class<?>, Kind> KINDS = new ConcurrentHashMap<>();
 
@@ -35,9 +36,7 @@ public final class RecordCodec {
     }
 
     /**
-     * Reads a record of this or any earlier release.
-     *
-     * <p>Failure: {@link UnreadableRecord}.
+     * Failure: {@link UnreadableRecord}.
      *
      * @param type a stored record, or one variant of it
      */
@@ -48,7 +47,7 @@ public final class RecordCodec {
     /** Like {@link #read}, but empty for a variant that only a later release knows. */
     public static <T> Optional<T> readIfKnown(byte[] bytes, Class<T> type) {
         Kind kind = kindOf(type);
-        var in = new WireReader(hasSchema(bytes) ? bytes : EarlierRecords.get().toCurrent(kind.number, bytes));
+        var in = new WireReader(isCurrent(bytes) ? bytes : migrated(kind, bytes));
         in.skip(WireType.VARINT);
         if (in.varint() != kind.number) throw notOf(type);
         Object record = kind.schema.readFields(in);
@@ -56,12 +55,21 @@ public final class RecordCodec {
         return Optional.ofNullable(type.cast(record));
     }
 
+    /** The journal is migrated before anybody reads it. Saved values and users' files are never rewritten, so they get here. */
+    private static byte[] migrated(Kind kind, byte[] bytes) {
+        try {
+            return Migration.get().record(kind.number, bytes);
+        } catch (IllegalArgumentException unreadable) {
+            throw new UnreadableRecord(String.valueOf(unreadable.getMessage()));
+        }
+    }
+
     private static UnreadableRecord notOf(Class<?> type) {
         return new UnreadableRecord("it is no known kind of " + type.getSimpleName());
     }
 
     /** Whether the bytes are in today's format. */
-    public static boolean hasSchema(byte[] bytes) {
+    public static boolean isCurrent(byte[] bytes) {
         return bytes.length > 1 && bytes[0] == FORMAT;
     }
 

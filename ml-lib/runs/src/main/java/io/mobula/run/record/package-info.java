@@ -19,7 +19,6 @@
  *   <li>A reader skips a field that it does not know, and an item of a list whose variant it does not know. It refuses
  *       any other unknown variant or constant.
  *   <li>A missing field is zero, false, empty or the first constant. So that value must mean "as before this field".
- *   <li>If earlier readers must not miss a new fact, it is written only once the cluster's protocol version has risen.
  * </ul>
  *
  * <p>Depends on the API alone.

@@ -16,7 +16,7 @@ class PackedNumbersTest {
     void arraysAreWrittenAsProtobufPacksThem() {
         byte[] bytes = RecordCodec.bytes(new Numbers(new long[] {0, 300}, new double[] {1.5}));
         assertEquals(
-                "027f" + "0a0300ac02" + "1208000000000000f83f", HexFormat.of().formatHex(bytes));
+                "037f" + "0a0300ac02" + "1208000000000000f83f", HexFormat.of().formatHex(bytes));
     }
 
     @Test

@@ -2,10 +2,9 @@ package io.mobula.train.checkpoint;
 
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.ArchiveCodec;
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.train.checkpoint.CheckpointException.Reason;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +58,7 @@ enum StandardFormat implements CheckpointFormat {
         try {
             Object value = bytes.length > 0 && bytes[0] == ArchiveCodec.MARK
                     ? codec().read(bytes, loader(type))
-                    : new EarlierValueReader(loader(type), new DataInputStream(new ByteArrayInputStream(bytes))).read();
+                    : Migration.get().checkpoint(bytes, loader(type));
             if (type.isInstance(value)) return type.cast(value);
             String found = value == null ? "null" : value.getClass().getName();
             throw new CheckpointException(

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects a {@link JournalReplica} to Ratis. An empty entry changes nothing; it confirms the leader. */
 final class JournalStateMachine extends BaseStateMachine {
+    static final String WORKING_FOLDER = "segments";
+
     /** A quiet journal would need hours or days for its {@link SnapshotRule}. It gets a snapshot after this time and these bytes. */
     private static final Duration QUIET_INTERVAL = Duration.ofMinutes(5);
 
@@ -104,7 +106,7 @@ final class JournalStateMachine extends BaseStateMachine {
 
     private void load() throws IOException {
         closeReplica();
-        Path working = folder.resolve("segments");
+        Path working = folder.resolve(WORKING_FOLDER);
         FileUtils.deleteFully(working);
         Optional<Path> snapshot = snapshots.load();
         replica = Optional.of(JournalReplica.open(Files.createDirectories(working), snapshot));

@@ -35,13 +35,17 @@ public final class ProtocolMark {
                 null);
     }
 
-    /** Marks the folder with this release's version. Call it before any other write there. */
+    /** Marks the folder with this release's version, after a copy of its older data. Call it before any other write there. */
     public static void write(Path folder) {
         if (read(folder) >= ThisRelease.protocol()) return;
         try {
+            FolderCopy.keep(folder);
             AtomicFile.at(folder.resolve(FILE)).durable().write(ThisRelease.protocol() + "\n");
         } catch (IOException e) {
-            throw new UncheckedIOException("Could not save the version of the data in " + folder, e);
+            throw new UncheckedIOException(
+                    "Could not prepare the data in %s for this release: %s. Check that the disk has room for a copy of this folder, and that this user may write beside it."
+                            .formatted(folder, e),
+                    e);
         }
     }
 }

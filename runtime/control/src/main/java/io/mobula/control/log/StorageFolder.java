@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class StorageFolder implements AutoCloseable {
     private static final String IDENTITY = "cluster.id";
-    private static final String LOCK = "in-use.lock";
+    static final String LOCK = "in-use.lock";
     private static final String FOUNDER = "founder";
     private static final Pattern FORMAT =
             Pattern.compile("cluster=([0-9a-f-]{36})\nreplica=((?:[A-Za-z0-9._-]{1,64}/)?[0-9a-f-]{36})\n");

@@ -1,0 +1,39 @@
+package io.mobula.api.spi;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives old data today's format (ADR 97). It is a service of the module {@code migration}, so that no other code
+ * knows the old formats. Call {@link #get} only for old data, because it loads that module.
+ *
+ * <p>Thread safety: any thread. A result depends only on the arguments, and today's records stay as they are.
+ */
+public interface Migration {
+    static Migration get() {
+        return InstalledMigration.get();
+    }
+
+    /**
+     * Converts a record from outside the journal, such as one within a saved value.
+     *
+     * <p>Failure: {@link IllegalArgumentException} if the bytes fit no format. Its message begins with "it".
+     *
+     * @param kind the number of the kind that the reader expects
+     */
+    byte[] record(int kind, byte[] old);
+
+    /**
+     * Converts the header of a stream. Bytes that are no record of the libraries, or that are damaged, stay as they are.
+     *
+     * @param stream the stored name, with its project
+     */
+    byte[] headerOf(String stream, byte[] old);
+
+    /** Like {@link #headerOf}, for the record at an index. */
+    byte[] recordOf(String stream, int index, byte[] old);
+
+    /** Reads the value of a checkpoint that lacks the {@link ArchiveCodec#MARK}. */
+    @Nullable
+    Object checkpoint(byte[] old, ClassLoader program) throws IOException;
+}
