@@ -48,6 +48,7 @@ def with_parameters_of(model: Callable[P, object]) -> Callable[[Callable[..., R]
     def decorate(function: Callable[..., R]) -> Callable[P, R]:
         result = signature_of(function).return_annotation
         vars(function)["__signature__"] = signature_of(model).replace(return_annotation=result)
+        vars(function)["__wrapped__"] = model  # Sphinx reads the defaults from the source
         return function
 
     return decorate
