@@ -73,7 +73,8 @@ class CacheSearchTest {
                         cases.get(i).title() + " (route " + originals.get(i).route() + ")";
                 boolean mayMiss = cases.get(i).title().matches(".*: (wide|local)");
                 if (!second.get(i).result.equals(first.get(i).result)) faults.add(name + " gives " + second.get(i));
-                if (!mayMiss && !second.get(i).isCached) faults.add(name + " misses after an unrelated edit");
+                if (!mayMiss && !second.get(i).isCached)
+                    faults.add(name + " misses after an unrelated edit: " + second.get(i).note);
                 if (third.get(i).isCached) faults.add(name + " is STALE");
                 else if (third.get(i).result.equals(first.get(i).result)) faults.add(name + " has no real edit");
                 String why = third.get(i).note;
