@@ -127,7 +127,9 @@ def test_a_folder_that_changes_during_the_sweep_counts_unless_the_trials_only_wr
         write(rows)  # stands for an editor
         return {"score": score}
 
-    assert once("saving", saving).best.value == once("saving", saving).best.value == once("rewriting", edited).best.value
+    assert (
+        once("saving", saving).best.value == once("saving", saving).best.value == once("rewriting", edited).best.value
+    )
     with pytest.raises(mobula.MobulaError, match="rows has changed"):
         once("rewriting", edited)
 

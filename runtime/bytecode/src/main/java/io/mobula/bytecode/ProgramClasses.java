@@ -17,9 +17,10 @@ final class ProgramClasses {
     /** Limits the classes of other packages, because a jar may contain all libraries of its program. */
     private static final int MOST_OF_OTHER_PACKAGES = 300;
 
-    /** One class of each of Mobula's jars that programs are compiled against. */
+    /** One class of each of Mobula's jars that programs are compiled against, or that a file of services leads to. */
     private static final List<String> MARKERS = List.of(
             "io/mobula/api/Mobula",
+            "io/mobula/migration/AllMigrations",
             "io/mobula/run/Decider",
             "io/mobula/workflow/Workflow",
             "io/mobula/workflow/file/WorkflowFile",
