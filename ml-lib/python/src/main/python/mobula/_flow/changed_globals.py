@@ -18,6 +18,7 @@ from mobula._settings.changes import AS_IMPORTED, Change, Place, WatchedModule
 from mobula._settings.outline import SCALARS, is_refillable
 from mobula._snapshot import reader
 from mobula._snapshot.code_hash import names_in, project_roots, whole_modules
+from mobula._snapshot.module_path import own_roots
 
 _NOT_COMPARED = "?"
 """`ForeignCode` knows it in Java."""
@@ -119,7 +120,7 @@ class ChangedGlobals:
         """
         used = tuple(one for target in targets for one in reader.reached_by(target, self._snapshot))
         found = self._modules.beyond(lambda: _modules_of(used, project_roots()))
-        words = _words_of(used, project_roots()) if found else ()
+        words = _words_of(used, (*project_roots(), *own_roots())) if found else ()
         named = [one for one in found if one.place.path[0] in words]
         named += {one.place: one for target in targets for one in self._changes_of_snapshot(target)}.values()
         modules = sorted(self._modules.watched)
