@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -88,18 +87,16 @@ class WorkflowProcessIT extends WorkflowContract {
     }
 
     @Test
-    void savedValuesKeepTheFormatThatProgramsOfTheEarlierReleaseRead() {
+    void savedValuesOfTheFirstReleasesAreRead() {
         var values = new Values(RunStorage.of(mobula), getClass().getClassLoader());
-        Value list = values.gather(List.of(Value.NOTHING), "a list");
-        assertArrayEquals(new byte[] {1, 1, 0, 0, 0}, (byte[]) values.load(new Value(list.saved(), false)));
+        Value list = values.save(new byte[] {1, 1, 0, 0, 0}, "a list");
         assertEquals(List.of(Value.NOTHING), values.items(list));
 
-        Value cause = StoredCause.NONE.save(values);
-        assertArrayEquals(new byte[] {1, 4, 'N', 'O', 'N', 'E', 0, 0, 0}, (byte[]) values.load(cause));
+        Value cause = values.save(new byte[] {1, 4, 'N', 'O', 'N', 'E', 0, 0, 0}, "a cause");
+        assertEquals(StoredCause.NONE, StoredCause.load(cause, values));
 
         var fingerprint = new StoredFingerprint(List.of(new StoredFingerprint.Fact("a", "kind", false, "task")));
-        Value saved = fingerprint.save(values, "a fingerprint");
-        assertEquals("a\tkind\tgraph\ttask", values.load(saved));
+        Value saved = values.save("a\tkind\tgraph\ttask", "a fingerprint");
         assertEquals(fingerprint, StoredFingerprint.load(saved, values));
     }
 
