@@ -21,6 +21,7 @@ final class OwnCode {
                     "config/MobulaConfig",
                     "bytecode/ClassFileAnalysis",
                     "core/InvariantViolation",
+                    "migration/AllMigrations",
                     "sim/SimWorld",
                     "code/Manifest",
                     "store/ObjectStore",
