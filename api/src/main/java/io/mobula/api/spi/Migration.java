@@ -1,6 +1,7 @@
 package io.mobula.api.spi;
 
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,4 +37,10 @@ public interface Migration {
     /** Reads the value of a checkpoint that lacks the {@link ArchiveCodec#MARK}. */
     @Nullable
     Object checkpoint(byte[] old, ClassLoader program) throws IOException;
+
+    /** The other components with which one of Mobula's own records was stored. */
+    List<StoredForm> formsOf(Class<?> record);
+
+    /** Returns the content of a deployment's submitted request that has no head. */
+    Object contentOf(Record request);
 }

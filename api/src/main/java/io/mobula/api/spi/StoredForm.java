@@ -15,9 +15,4 @@ public record StoredForm(
         String className, List<Component> components, Function<Map<String, @Nullable Object>, Object> reader) {
     /** @param typeName as {@link Class#getName} gives it. The class need not exist */
     public record Component(String name, String typeName) {}
-
-    /** A service of the class loader that has the records. */
-    public interface Source {
-        List<StoredForm> forms();
-    }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.spi.AddedField;
-import io.mobula.api.spi.StoredForm;
+import io.mobula.api.spi.Migration;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -12,7 +12,6 @@ import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -86,9 +85,7 @@ class StoredClassesTest {
     }
 
     private static boolean hasStoredForm(Class<?> type, List<String> listed) {
-        return ServiceLoader.load(StoredForm.Source.class).stream()
-                .flatMap(source -> source.get().forms().stream())
-                .filter(form -> form.className().equals(type.getName()))
+        return Migration.get().formsOf(type).stream()
                 .anyMatch(form -> form.components().stream()
                         .map(part -> part.name() + ":" + part.typeName().replaceFirst(".*\\.", ""))
                         .toList()

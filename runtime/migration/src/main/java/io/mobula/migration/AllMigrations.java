@@ -1,8 +1,12 @@
 package io.mobula.migration;
 
 import io.mobula.api.spi.Migration;
+import io.mobula.api.spi.StoredForm;
 import io.mobula.migration.checkpoint.EarlierValueReader;
+import io.mobula.migration.serve.PackedRequests;
+import io.mobula.migration.serve.ServeForms;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +53,16 @@ public final class AllMigrations implements Migration {
     @Override
     public @Nullable Object checkpoint(byte[] old, ClassLoader program) throws IOException {
         return new EarlierValueReader(program, old).read();
+    }
+
+    @Override
+    public List<StoredForm> formsOf(Class<?> record) {
+        return ServeForms.of(record);
+    }
+
+    @Override
+    public Object contentOf(Record request) {
+        return PackedRequests.content(request);
     }
 
     private byte[] withEntry(int kind, byte[] envelope) {

@@ -1,10 +1,10 @@
 package io.mobula.wire.value;
 
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.StoredForm;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +13,7 @@ final class StoredRecordForm extends FieldsForm {
     private static final ClassValue<List<StoredForm>> FORMS = new ClassValue<>() {
         @Override
         protected List<StoredForm> computeValue(Class<?> type) {
-            return ServiceLoader.load(StoredForm.Source.class, type.getClassLoader()).stream()
-                    .flatMap(source -> source.get().forms().stream())
-                    .filter(form -> form.className().equals(type.getName()))
-                    .toList();
+            return Migration.get().formsOf(type);
         }
     };
 

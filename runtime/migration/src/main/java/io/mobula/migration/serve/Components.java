@@ -1,4 +1,4 @@
-package io.mobula.serve.earlier;
+package io.mobula.migration.serve;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -14,14 +14,33 @@ import org.jspecify.annotations.Nullable;
 final class Components {
     static final String PACKAGE = "io.mobula.serve.";
 
+    private final ClassLoader loader;
     private final Map<String, @Nullable Object> values;
 
-    Components(Map<String, @Nullable Object> stored) {
+    Components(ClassLoader loader, Map<String, @Nullable Object> stored) {
+        this.loader = loader;
         values = new HashMap<>(stored);
     }
 
-    Components() {
-        values = new HashMap<>();
+    /** No components yet, for a further record. */
+    Components empty() {
+        return new Components(loader, Map.of());
+    }
+
+    /** @param name the name of the class below {@value #PACKAGE} */
+    Class<?> type(String name) {
+        try {
+            return Class.forName(PACKAGE + name, false, loader);
+        } catch (ClassNotFoundException missing) {
+            throw new IllegalStateException("A stored " + name + " cannot be read", missing);
+        }
+    }
+
+    Object constant(String type, String name) {
+        return Stream.of(type(type).getEnumConstants())
+                .filter(constant -> ((Enum<?>) constant).name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     <T> T get(String name, Class<T> type) {
@@ -39,14 +58,10 @@ final class Components {
         return this;
     }
 
-    /**
-     * Makes a record. An {@code Optional} that has no value here is empty.
-     *
-     * @param name the name of the class below {@value #PACKAGE}
-     */
+    /** Makes a record of this {@link #type}. An {@code Optional} that has no value here is empty. */
     Object make(String name) {
         try {
-            Class<?> type = Class.forName(PACKAGE + name);
+            Class<?> type = type(name);
             RecordComponent[] parts = type.getRecordComponents();
             Constructor<?> constructor = type.getDeclaredConstructor(
                     Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new));

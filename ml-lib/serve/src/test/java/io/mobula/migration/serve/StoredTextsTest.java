@@ -1,4 +1,4 @@
-package io.mobula.serve.earlier;
+package io.mobula.migration.serve;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,6 +6,7 @@ import io.mobula.serve.monitor.VersionLabel;
 import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.KeySource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StoredTextsTest {
+    private static final Components NONE = new Components(KeyRule.class.getClassLoader(), Map.of());
+
     @ParameterizedTest
     @CsvSource({
         "own,,, true",
@@ -23,11 +26,11 @@ class StoredTextsTest {
     })
     void readsTheRulesForKeys(String text, KeySource.Part part, String name, boolean objectPerKey) {
         var source = Optional.ofNullable(part).map(where -> new KeySource(where, name));
-        assertEquals(new KeyRule(source, objectPerKey), RouteTexts.keyRule(text));
+        assertEquals(new KeyRule(source, objectPerKey), RouteTexts.keyRule(NONE, text));
     }
 
     private static List<Object> identity(String starter) {
-        Object identity = StarterNames.identity(starter);
+        Object identity = StarterNames.identity(NONE, starter);
         return Stream.of("label", "entryHash", "modelReference")
                 .map(name -> Components.of(identity, name))
                 .toList();

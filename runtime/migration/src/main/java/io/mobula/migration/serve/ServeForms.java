@@ -1,4 +1,4 @@
-package io.mobula.serve.earlier;
+package io.mobula.migration.serve;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.resource.Resources;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The components that earlier releases have stored in snapshots of the controller, in routing tables and in blueprints. */
-public final class ServeForms implements StoredForm.Source {
+public final class ServeForms {
     /** The types that are not below {@link Components#PACKAGE}, by their simple names. */
     private static final Map<String, String> TYPES = Stream.of(
                     int.class,
@@ -32,15 +32,20 @@ public final class ServeForms implements StoredForm.Source {
 
     private final List<StoredForm> forms = new ArrayList<>();
 
-    public ServeForms() {
+    private final ClassLoader loader;
+
+    private ServeForms(ClassLoader loader) {
+        this.loader = loader;
         addController();
         addFacts();
         addBlueprints();
     }
 
-    @Override
-    public List<StoredForm> forms() {
-        return List.copyOf(forms);
+    public static List<StoredForm> of(Class<?> record) {
+        return new ServeForms(record.getClassLoader())
+                .forms.stream()
+                        .filter(form -> form.className().equals(record.getName()))
+                        .toList();
     }
 
     private void addController() {
@@ -54,7 +59,13 @@ public final class ServeForms implements StoredForm.Source {
                 "decisions:Map");
         UnaryOperator<Components> version = stored -> stored.orElse("ordinal", 1L)
                 .with("files", Map.of())
-                .with("identity", StarterNames.identity(stored.get("starter", ActorHandle.class)));
+                .with(
+                        "identity",
+                        StarterNames.identity(
+                                stored,
+                                ((ActorHandle<?>) stored.get("starter", Object.class))
+                                        .name()
+                                        .orElse("")));
         add("ControllerSnapshot$Version", version, "number:long facts:Facts starter:ActorHandle");
         add("ControllerSnapshot$Version", version, "number:long facts:Facts ordinal:long starter:ActorHandle");
         add(
@@ -69,7 +80,8 @@ public final class ServeForms implements StoredForm.Source {
     private void addFacts() {
         add(
                 "Facts",
-                stored -> RouteTexts.withFields(stored).orElse("rules", new Components().make("Facts$Rules")),
+                stored -> RouteTexts.withFields(stored)
+                        .orElse("rules", stored.empty().make("Facts$Rules")),
                 "name:String type:String limits:Facts$Limits routes:List model:Optional",
                 "tokenHash:Optional",
                 "rules:Facts$Rules");
@@ -90,7 +102,7 @@ public final class ServeForms implements StoredForm.Source {
                 "Blueprints",
                 stored -> stored.orElse(
                                 "files",
-                                new Components()
+                                stored.empty()
                                         .with("id", "")
                                         .with("entries", List.of())
                                         .make("SentFiles"))
@@ -125,7 +137,7 @@ public final class ServeForms implements StoredForm.Source {
             forms.add(new StoredForm(
                     Components.PACKAGE + record,
                     List.copyOf(components),
-                    stored -> reader.apply(new Components(stored))));
+                    stored -> reader.apply(new Components(loader, stored))));
         }
     }
 }

@@ -1,9 +1,7 @@
-package io.mobula.serve.earlier;
+package io.mobula.migration.serve;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.ActorHandle;
-import io.mobula.serve.monitor.VersionLabel;
 import java.net.URLDecoder;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,21 +16,24 @@ final class StarterNames {
     private StarterNames() {}
 
     /** Returns a {@code VersionIdentity}. */
-    static Object identity(ActorHandle<?> starter) {
-        return identity(starter.name().orElse(""));
-    }
-
-    static Object identity(String name) {
+    static Object identity(Components beside, String name) {
         int reference = name.indexOf(REFERENCE);
-        Components identity = new Components()
+        Components identity = beside.empty()
                 .with(
                         "modelReference",
                         reference < 0 ? Optional.empty() : Optional.of(name.substring(reference + REFERENCE.length())));
         Matcher parts = LABEL.matcher(name);
         if (!parts.lookingAt()) return identity.make("VersionIdentity");
-        Optional<VersionLabel.Model> model = Optional.ofNullable(parts.group(3))
-                .map(file -> new VersionLabel.Model(URLDecoder.decode(file, UTF_8), parts.group(4)));
-        return identity.with("label", Optional.of(new VersionLabel(Long.parseLong(parts.group(1)), model)))
+        Optional<Object> model = Optional.ofNullable(parts.group(3))
+                .map(file -> beside.empty()
+                        .with("name", URLDecoder.decode(file, UTF_8))
+                        .with("hash", parts.group(4))
+                        .make("monitor.VersionLabel$Model"));
+        Object label = beside.empty()
+                .with("deployedMillis", Long.parseLong(parts.group(1)))
+                .with("model", model)
+                .make("monitor.VersionLabel");
+        return identity.with("label", Optional.of(label))
                 .with("entryHash", Optional.ofNullable(parts.group(2)))
                 .make("VersionIdentity");
     }
