@@ -9,7 +9,7 @@
   </parent>
   <artifactId>mobula-test-runner</artifactId>
   <name>Mobula test runner</name>
-  <description>The main class of the JVMs in which `mobula test` and `mobula verify` run JUnit.</description>
+  <description>The main classes of the JVMs in which `mobula test` and `mobula verify` run JUnit and Error Prone.</description>
 
   <properties>
     <!-- Not installed: only the build uses it. -->

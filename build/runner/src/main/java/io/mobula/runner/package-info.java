@@ -1,2 +1,2 @@
-/** Runs JUnit for {@code build/tools}, which uses only the JDK. Its class {@code TestJvm} is the other side. */
+/** Runs JUnit and Error Prone for {@code build/tools}, which uses only the JDK. */
 package io.mobula.runner;

@@ -25,6 +25,11 @@ sealed interface Check {
     /** The folder whose changes it checks first of all, relative to the root of the clone. */
     String module();
 
+    /** The folders whose classes must be compiled before it runs. */
+    default List<String> modules() {
+        return List.of(module());
+    }
+
     Load load();
 
     default Set<Need> needs() {
@@ -105,10 +110,16 @@ sealed interface Check {
     }
 
     /** It passes if all its commands end with 0. */
-    record Program(String name, String module, Load load, Set<Part> parts, Commands commands, Optional<String> nextStep)
+    record Program(
+            String name, List<String> modules, Load load, Set<Part> parts, Commands commands, Optional<String> nextStep)
             implements Check {
         Program(String name, String module, Load load, Set<Part> parts, Commands commands) {
-            this(name, module, load, parts, commands, Optional.empty());
+            this(name, List.of(module), load, parts, commands, Optional.empty());
+        }
+
+        @Override
+        public String module() {
+            return modules.getFirst();
         }
 
         /** Is called when the check begins, and may first install what the commands need. */

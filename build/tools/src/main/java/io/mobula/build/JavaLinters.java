@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** The formatter, Error Prone and NullAway for chosen files. They have the settings of the Maven profile {@code checks}. */
 record JavaLinters(Checkout checkout) {
     /** More files would not fit into one argument. */
-    private static final int MAX_NAMED_FILES = 500;
+    private static final int MAX_NAMED_FILES = 2000;
 
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{(.+?)}");
 
@@ -28,7 +28,7 @@ record JavaLinters(Checkout checkout) {
                 module,
                 Check.Load.BACKGROUND,
                 Set.of(Part.LINT),
-                () -> errorProne(module, _ -> true));
+                () -> errorProne(List.of(module), _ -> true));
     }
 
     Check formatOfAll() {
@@ -42,26 +42,30 @@ record JavaLinters(Checkout checkout) {
                 .filter(Files::exists)
                 .toList();
         if (files.isEmpty()) return List.of();
-        String patterns =
-                files.stream().map(file -> Pattern.quote(file.toString())).collect(Collectors.joining("|"));
-        List<String> selection = files.size() > MAX_NAMED_FILES ? List.of() : List.of("-DspotlessFiles=" + patterns);
-        var checks = new ArrayList<Check>();
-        checks.add(format("format of changed files", Set.of(), selection));
-        for (String module : checkout.modules())
-            if (files.stream().anyMatch(file -> file.startsWith(checkout.resolve(module + "/src"))))
-                checks.add(new Check.Program(
-                        module + " Error Prone for changed files",
-                        module,
+        String names = files.stream()
+                .map(file -> Pattern.quote(file.getFileName().toString()))
+                .collect(Collectors.joining("|", ".*/(", ")"));
+        List<String> selection = files.size() > MAX_NAMED_FILES ? List.of() : List.of("-DspotlessFiles=" + names);
+        Check format = format("format of changed files", Set.of(), selection);
+        List<String> modules = checkout.modules().stream()
+                .filter(module -> files.stream().anyMatch(file -> file.startsWith(checkout.resolve(module + "/src"))))
+                .toList();
+        if (modules.isEmpty()) return List.of(format);
+        return List.of(
+                format,
+                new Check.Program(
+                        "Error Prone for changed files",
+                        modules,
                         Check.Load.BACKGROUND,
                         Set.of(),
-                        () -> errorProne(module, files::contains)));
-        return checks;
+                        () -> errorProne(modules, Set.copyOf(files)::contains),
+                        Optional.empty()));
     }
 
     private Check format(String name, Set<Part> parts, List<String> selection) {
         String remedy = "To format the source: JAVA_HOME=$(bin/find-jdk) ./mvnw -Pmodels -pl . -amd spotless:apply";
         return new Check.Program(
-                name, "build", Check.Load.BACKGROUND, parts, () -> spotless(selection), Optional.of(remedy));
+                name, List.of("build"), Check.Load.BACKGROUND, parts, () -> spotless(selection), Optional.of(remedy));
     }
 
     private List<Command> spotless(List<String> selection) {
@@ -70,31 +74,38 @@ record JavaLinters(Checkout checkout) {
                 .variable("MAVEN_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"));
     }
 
-    private List<Command> errorProne(String module, Predicate<Path> isChosen) throws IOException {
-        var commands = new ArrayList<Command>();
-        for (String kind : List.of("main", "test")) {
-            List<Path> files = Folders.walk(checkout.resolve(module + "/src/" + kind + "/java")).stream()
-                    .filter(file -> file.toString().endsWith(".java") && !file.endsWith("module-info.java"))
-                    .filter(isChosen)
-                    .toList();
-            String nullAway = kind.equals("main") ? "${nullaway.flags}" : "-Xep:NullAway:OFF";
-            String plugin = expand("-Xplugin:ErrorProne ${errorprone.flags} " + nullAway, properties(module));
-            if (!files.isEmpty()) commands.add(javac(module).with(plugin, files));
-        }
-        return commands;
+    private List<Command> errorProne(List<String> modules, Predicate<Path> isChosen) throws IOException {
+        Path folder = Cleanup.temporaryFolder("lint");
+        var compilations = new ArrayList<Path>();
+        for (String module : modules)
+            for (String kind : List.of("main", "test")) {
+                List<String> files = Folders.walk(checkout.resolve(module + "/src/" + kind + "/java")).stream()
+                        .filter(file -> file.toString().endsWith(".java") && !file.endsWith("module-info.java"))
+                        .filter(isChosen)
+                        .map(Path::toString)
+                        .toList();
+                if (files.isEmpty()) continue;
+                List<String> arguments = options(module, kind, Files.createTempDirectory(folder, "classes"));
+                arguments.addAll(files);
+                compilations.add(Files.write(folder.resolve("arguments" + compilations.size()), arguments));
+            }
+        return List.of(Command.of(Checkout.JAVA, Files.readAllLines(checkout.resolve(".mvn/jvm.config")))
+                .with("-XX:+UseSerialGC", "-Xmn256m", "-XX:TieredStopAtLevel=1", "-cp", classPath(Modules.RUNNER))
+                .with("io.mobula.runner.Compilations", compilations));
     }
 
-    private Command javac(String module) throws IOException {
-        var modules = new Modules(checkout);
-        List<String> jvm = Files.readAllLines(checkout.resolve(".mvn/jvm.config")).stream()
-                .map(option -> "-J" + option)
-                .toList();
-        List<String> options =
-                Xml.texts(checkout.resolve("pom.xml"), "//profile[id='checks']//plugin/configuration/compilerArgs/arg");
-        return Command.of(Checkout.JDK.resolve("bin/javac"), jvm, "-J-XX:+UseSerialGC", "-J-XX:TieredStopAtLevel=1")
-                .with(options, "-parameters", "-proc:none", "-d", Cleanup.temporaryFolder("lint"))
-                .with("-processorpath", String.join(File.pathSeparator, modules.classPath(Modules.RUNNER)))
-                .with("-cp", String.join(File.pathSeparator, modules.classPath(module)));
+    private List<String> options(String module, String kind, Path classes) throws IOException {
+        var options = new ArrayList<>(Xml.texts(
+                checkout.resolve("pom.xml"), "//profile[id='checks']//plugin/configuration/compilerArgs/arg"));
+        options.addAll(List.of("-parameters", "-proc:none", "-d", classes.toString(), "-cp", classPath(module)));
+        options.addAll(List.of("-processorpath", classPath(Modules.RUNNER)));
+        String nullAway = kind.equals("main") ? "${nullaway.flags}" : "-Xep:NullAway:OFF";
+        options.add(expand("-Xplugin:ErrorProne ${errorprone.flags} " + nullAway, properties(module)));
+        return options;
+    }
+
+    private String classPath(String module) throws IOException {
+        return String.join(File.pathSeparator, new Modules(checkout).classPath(module));
     }
 
     /** The properties of the module's POM, and of the POMs in the folders above it. */

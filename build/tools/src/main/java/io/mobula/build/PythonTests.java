@@ -19,7 +19,7 @@ record PythonTests(Checkout checkout) {
     Check withMachinesPython() {
         return new Check.Program(
                 "pytest",
-                MODULE,
+                List.of(MODULE),
                 Check.Load.SHARED,
                 Set.of(),
                 () -> List.of(pytest(PythonEnvironment.tools(checkout), IN_A_LOG)),
@@ -30,7 +30,7 @@ record PythonTests(Checkout checkout) {
         return OF_CI.stream()
                 .<Check>map(version -> new Check.Program(
                         "pytest with Python " + version,
-                        MODULE,
+                        List.of(MODULE),
                         Check.Load.SHARED,
                         Set.of(),
                         () -> List.of(pytest(PythonEnvironment.tools(checkout, version), IN_A_LOG)),

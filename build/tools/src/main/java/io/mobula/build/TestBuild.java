@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
  */
 record TestBuild(Checkout checkout, List<Check> checks, Instant began) {
     static TestBuild compile(Checkout checkout, List<Check> checks) throws IOException {
-        Set<String> modules = checks.stream().map(Check::module).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> modules = checks.stream()
+                .flatMap(check -> check.modules().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
         if (modules.contains("console/dashboard")) step("the dashboard's packages", new Dashboard(checkout)::install);
         modules.retainAll(checkout.modules());
         if (checks.stream().anyMatch(TestBuild::startsProduct)) modules.addAll(Jars.TOP_MODULES);
@@ -47,7 +49,7 @@ record TestBuild(Checkout checkout, List<Check> checks, Instant began) {
     private static Set<String> options(List<Check> checks) {
         var options = new LinkedHashSet<String>();
         for (Check check : checks) {
-            if (Checkout.isModelExample(check.module())) options.add("-Pmodels");
+            if (check.modules().stream().anyMatch(Checkout::isModelExample)) options.add("-Pmodels");
             if (!(check instanceof Check.Tests tests)) continue;
             if (tests.setup().needs().contains(Need.NATIVE_LIBRARIES)) options.add("-Pmodels");
             options.addAll(tests.setup().properties());

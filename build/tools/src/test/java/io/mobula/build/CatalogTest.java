@@ -71,7 +71,7 @@ class CatalogTest {
         List<String> nearest = Samples.names(catalog.nearest(change));
         for (String name : List.of(
                 "ml-lib/tune tune.SweepTest",
-                "ml-lib/tune Error Prone for changed files",
+                "Error Prone for changed files",
                 "format of changed files",
                 "build/signatures compatibility.PublicApiTest")) assertTrue(nearest.contains(name), name);
         Set<String> affected =
