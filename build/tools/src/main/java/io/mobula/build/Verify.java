@@ -65,7 +65,7 @@ final class Verify {
             """;
 
     /** CI stops a run after 90 minutes. The rest is for installations, and for times that are guessed wrongly. */
-    private static final Duration MAX_PLANNED_FOR_CI = Duration.ofMinutes(78);
+    private static final Duration MAX_PLANNED_FOR_CI = Duration.ofMinutes(70);
 
     private static final String PROPERTIES = "properties.txt";
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aJavaTaskThatReadsAVariableWhichHasStayedBehindFailsWithTheLineOfConsent() throws IOException {
         lab.save("paint/Paint.java", """
                 static class Footer {
@@ -163,6 +165,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void tasksKeepThePathsAndVariablesOfTheirNodeAndTheirPrivateFolders() throws IOException {
         lab.succeeds("echo of-a >$LAB/a/home/ada/model");
         lab.save("old/.mobulaproject", CONSENT);
@@ -180,6 +183,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aProgramOutlastsALostNetwork() throws IOException {
         lab.save("walk/Walk.java", """
                 void main() throws Exception {
@@ -196,6 +200,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void lastingJavaWorkHasItsFilesAndVariablesOnEachHostAfterARestart() throws IOException {
         saveData("late");
         lab.save("late/Late.java", """
@@ -256,6 +261,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void theFilesOfASubmittedScriptsLastingWorkFollowCallsAndComeHome() throws IOException {
         lab.save("shift/Shift.java", """
                 import io.mobula.api.Mobula;
@@ -280,6 +286,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aHostThatJoinsAfterTheProgramsEndGetsItsDataPackagesAndVariables() throws IOException {
         saveData("grow");
         lab.save("grow/grow.py", """
@@ -314,6 +321,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aRunThatACommandRetriesHasTheCorrectedDataAndDeliversItsFiles() throws IOException {
         saveData("mend");
         lab.save("mend/mend.py", """
@@ -341,6 +349,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aSubmittedScriptAndItsTasksNameTheLineOfConsent() throws IOException {
         saveData("shy");
         lab.save("shy/shy.py", """

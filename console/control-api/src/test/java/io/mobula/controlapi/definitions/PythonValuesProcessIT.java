@@ -7,6 +7,7 @@ import io.mobula.cluster.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,9 +20,20 @@ class PythonValuesProcessIT {
             Path.of("../../ml-lib/python/src").toAbsolutePath().normalize();
 
     @ParameterizedTest
-    @ValueSource(strings = {"tasks", "steps", "sweep", "training", "serving"})
+    @ValueSource(strings = {"tasks", "steps"})
     void valuesEqualTheirRoundTripThroughPickle(String way, @TempDir Path folder, TestCluster cluster)
             throws Exception {
+        assertEqual(way, folder, cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sweep", "training", "serving"})
+    @Tag("slow")
+    void theValuesOfTheLibrariesDoToo(String way, @TempDir Path folder, TestCluster cluster) throws Exception {
+        assertEqual(way, folder, cluster);
+    }
+
+    private static void assertEqual(String way, Path folder, TestCluster cluster) throws Exception {
         Path project = Files.createDirectory(folder.resolve("project"));
         for (String file : List.of("on_cluster.py", "generated.py"))
             Files.copy(SOURCES.resolve("test/python/" + file), project.resolve(file));

@@ -20,11 +20,13 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Results, actors, deployments and objects that exceed the share or the quota of storage. */
+@Tag("slow")
 class FullProjectProcessIT {
     private static final int MIB = 1 << 20;
     private static final int CAPACITY_BYTES = 250 * MIB;

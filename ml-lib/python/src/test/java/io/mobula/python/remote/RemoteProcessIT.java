@@ -23,9 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(SharedTestCluster.class)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class RemoteProcessIT {
-    /** Selects the tests that take long, and the file of whole programs, each of which starts its own JVMs. */
-    private static final String SLOW =
-            "(dropped_values_leave_room or thousands_of_dependencies or a_first_page or test_remote_programs)";
+    /** Selects the tests that take long, and most of those that start a whole program with its own JVMs. */
+    private static final String SLOW = "(dropped_values_leave_room or thousands_of_dependencies or a_first_page"
+            + " or test_remote_programs or test_remote_scripts or test_remote_data"
+            + " or test_remote_files and not (plain_run or stayed_behind or whole_project))";
 
     @TempDir
     private Path folder;
@@ -43,9 +44,7 @@ class RemoteProcessIT {
                 "util",
                 "libraries",
                 "workflows",
-                "scripts",
                 "files",
-                "data",
                 "private",
                 "pages"
             })
@@ -54,7 +53,7 @@ class RemoteProcessIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tasks", "pages", "programs"})
+    @ValueSource(strings = {"tasks", "pages", "programs", "scripts", "data", "files"})
     @Tag("slow")
     void theSlowTestsPassOnACluster(String subject, TestCluster cluster) throws Exception {
         assertPasses(subject, cluster, SLOW);
