@@ -41,18 +41,6 @@ public final class CaptureErrors {
         return new CaptureException(code, place(body, index, path) + ": " + problem.reason + remedy, null);
     }
 
-    /** The exception for a lambda whose type is not serializable, so that its captured values cannot be read. */
-    public static CaptureException plainLambda(Body body, int index, String path, Class<?> lambda) {
-        Class<?>[] functionTypes = lambda.getInterfaces();
-        String functionType = functionTypes.length == 0 ? lambda.getName() : functionTypes[0].getName();
-        return refuse(
-                ErrorCode.CAPTURE_PLAIN_LAMBDA,
-                body,
-                index,
-                path,
-                "a lambda of type " + functionType + " cannot travel. Declare it as io.mobula.api.Fn where it is made");
-    }
-
     /** Adds the outer body to the message of an exception about a body that it captures. */
     public static CaptureException within(Body body, int index, CaptureException inner) {
         var whole = new CaptureException(
@@ -67,10 +55,6 @@ public final class CaptureErrors {
     /** An arrow before a message that starts with a path, a colon before one that is only a reason. */
     private static String separator(CaptureException inner) {
         return inner.detail().contains(" → ") ? " → " : ": ";
-    }
-
-    private static CaptureException refuse(ErrorCode code, Body body, int index, String path, String reason) {
-        return new CaptureException(code, place(body, index, path) + ": " + reason + remedy(body, index), null);
     }
 
     private static String place(Body body, int index, String path) {

@@ -38,9 +38,6 @@ public interface CodeAnalysis {
      */
     List<StaticState.Use> describeStaticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around);
 
-    /** The texts of {@link #describeStaticUses}. */
-    List<String> staticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around);
-
     /** See {@link StaticState#reachedFrom}. */
     List<StaticState.Reached> reachedStatics(BodyCode code, StaticState.Program program);
 

@@ -43,4 +43,11 @@ public interface Migration {
 
     /** Returns the content of a deployment's submitted request that has no head. */
     Object contentOf(Record request);
+
+    /**
+     * Whether the state of a key is a Python pickle, if the key's definition does not say so.
+     *
+     * @param outline that of the snapshot, which is an array of bytes
+     */
+    boolean isPickle(ValueOutline outline, byte[] snapshot);
 }

@@ -6,7 +6,6 @@ import io.mobula.api.Task;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
 
 /** Bodies that cannot be sent. The messages contain the lines of their lambdas, so a marker stands in the line above each. */
 public final class Refused {
@@ -64,12 +63,6 @@ public final class Refused {
     public static Made second(long first, Thread second) {
         int line = nextLine();
         Task<Long> body = () -> first + second.threadId();
-        return new Made(body, line);
-    }
-
-    public static Made plain(Function<Integer, Integer> plain) {
-        int line = nextLine();
-        Task<Integer> body = () -> plain.apply(1);
         return new Made(body, line);
     }
 

@@ -14,7 +14,6 @@ import java.io.Serializable;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class CaptureErrorsTest {
@@ -83,21 +82,6 @@ class CaptureErrorsTest {
                 CaptureErrors.unshippable(body, 1, "", "x cannot travel")
                         .getMessage()
                         .replaceFirst("line \\d+", "line 19"));
-    }
-
-    @Test
-    void refusesAPlainLambda() {
-        Function<Integer, Integer> plain = n -> n + 1;
-        var made = Refused.plain(plain);
-
-        CaptureException refused = CaptureErrors.plainLambda(Body.of(made.body()), 0, "", plain.getClass());
-
-        assertEquals(
-                "Lambda in Refused.plain line " + made.line()
-                        + " → captured plain: a lambda of type java.util.function.Function cannot travel."
-                        + " Declare it as io.mobula.api.Fn where it is made [CAPTURE_PLAIN_LAMBDA]",
-                refused.getMessage());
-        assertEquals(ErrorCode.CAPTURE_PLAIN_LAMBDA, refused.code());
     }
 
     @Test

@@ -56,7 +56,7 @@ class SuppliedEngineTest {
                 try (InputStream in = use.loader().getResourceAsStream(file)) {
                     byte[] bytes = in.readAllBytes();
                     assertTrue(
-                            bytes.length > 0, "Add the jar and the package of " + file + " to io.mobula.code.Engine");
+                            bytes.length > 0, "Add the jar of " + file + " to MobulaModule, and its package to Engine");
                     if (file.matches(ONLY_IN_DUTIES)) continue;
                     for (var constant : ClassFile.of().parse(bytes).constantPool())
                         if (constant instanceof ClassEntry type

@@ -47,13 +47,6 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     }
 
     @Override
-    public List<String> staticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around) {
-        return describeStaticUses(owner, code, around).stream()
-                .map(StaticState.Use::text)
-                .toList();
-    }
-
-    @Override
     public List<StaticState.Use> describeStaticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around) {
         return StaticUseFinder.read(owner, code, around).stream()
                 .map(StaticUse::described)

@@ -2,6 +2,7 @@ package io.mobula.bytecode;
 
 import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.spi.CodeHash;
+import io.mobula.api.spi.MobulaModule;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.util.ArrayList;
@@ -18,20 +19,7 @@ final class ProgramClasses {
     private static final int MOST_OF_OTHER_PACKAGES = 300;
 
     /** One class of each of Mobula's jars that programs are compiled against, or that a file of services leads to. */
-    private static final List<String> MARKERS = List.of(
-            "io/mobula/api/Mobula",
-            "io/mobula/migration/AllMigrations",
-            "io/mobula/run/Decider",
-            "io/mobula/workflow/Workflow",
-            "io/mobula/workflow/file/WorkflowFile",
-            "io/mobula/workflow/file/ml/PythonStep",
-            "io/mobula/trigger/Trigger",
-            "io/mobula/tune/Tuner",
-            "io/mobula/train/Trainer",
-            "io/mobula/serve/Serve",
-            "io/mobula/python/Python",
-            "io/mobula/json/JsonBinder",
-            "io/mobula/yaml/YamlParser");
+    private static final List<String> MARKERS = MobulaModule.markersExcept(MobulaModule.Kind.RUNTIME);
 
     /** One class of each optional module that keeps clients or databases in static fields. */
     private static final List<String> OPTIONAL_MARKERS = List.of("io/mobula/s3/S3Store", "io/mobula/data/DataTable");

@@ -12,9 +12,7 @@ import io.mobula.report.GpuUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 
 /** Prints a cluster's status as tables. */
 final class StatusReport {
@@ -44,7 +42,6 @@ final class StatusReport {
                                 "%s is being drained and waits for %s.".formatted(node.name(), node.leaving())));
         gpus(status.nodes(), console);
         faults(status.faults(), console);
-        releases(status.nodes(), console);
         brokenLinks(status.brokenLinks(), console);
         waits(status.waits(), console);
         certificates(status, console);
@@ -85,19 +82,6 @@ final class StatusReport {
         if (faults.isEmpty()) return;
         console.line("  " + console.styled(Style.STRONG, "Faults"));
         for (ClusterStatus.Fault fault : faults) console.line("  " + PrintableText.of(fault.text()) + ".");
-        console.line("");
-    }
-
-    /** Lists the nodes by release, if they run several. */
-    private static void releases(List<ClusterStatus.Node> nodes, Console console) {
-        var names = new TreeMap<String, List<String>>();
-        for (ClusterStatus.Node node : nodes)
-            if (!node.release().isEmpty())
-                names.computeIfAbsent(node.release(), _ -> new ArrayList<>()).add(node.name());
-        if (names.size() < 2) return;
-        console.line("  " + console.styled(Style.STRONG, "The nodes run different releases"));
-        names.forEach(
-                (release, some) -> console.line("  " + PrintableText.of(release + ": " + String.join(", ", some))));
         console.line("");
     }
 

@@ -3,7 +3,6 @@ package io.mobula.boot;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.slurm.SlurmFolder;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class UnusedCluster {
                     .map(address -> "This program runs embedded, although a cluster runs from " + folder
                             + ". That cluster gets none of its tasks, runs, triggers and deployments. To use it, set"
                             + " MOBULA_ADDRESS=" + address + ". To stay embedded, set MOBULA_ADDRESS=embedded");
-        } catch (CommandFailed | OverlappingFileLockException unreadable) {
+        } catch (CommandFailed unreadable) {
             return Optional.empty(); // the program does not need that cluster's files
         }
     }

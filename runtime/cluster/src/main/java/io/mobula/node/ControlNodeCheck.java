@@ -3,6 +3,7 @@ package io.mobula.node;
 import io.mobula.call.Address;
 import io.mobula.config.ControlPeer;
 import io.mobula.probe.PortProbe;
+import io.mobula.release.ThisRelease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,9 @@ final class ControlNodeCheck {
         if (silent.isEmpty() && others.size() < peers.size()) silent = silent(others, ControlPeer::raftPort, answers);
         if (silent.isEmpty())
             return node + " waits for a leader of the control log, although it reaches all control nodes. If this"
-                    + " lasts, check that they reach " + node + " too, and read their logs";
+                    + " lasts, check that they run release " + ThisRelease.name() + " and reach " + node
+                    + " too, and read their logs. Nodes of different releases may not even understand each other's"
+                    + " refusal; `mobula cluster upgrade` gives them one";
         return node + " waits for its control nodes: " + String.join(", ", silent)
                 + ". Start them, or correct control.nodes or the firewall. A new cluster needs all control nodes, an"
                 + " existing one a majority";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.config.ControlPeer;
+import io.mobula.release.ThisRelease;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,11 @@ class ControlNodeCheckTest {
     void namesAClosedPortForReplicationOnlyOnAControlNode() {
         assertTrue(explain("a", "two:7402").contains("b does not answer at two:7402"));
         assertTrue(explain("worker", "two:7402").contains("although it reaches all control nodes"));
+    }
+
+    @Test
+    void namesAnotherReleaseAsACauseIfAllPortsAnswer() {
+        assertTrue(explain("worker").contains("check that they run release " + ThisRelease.name()));
     }
 
     @Test

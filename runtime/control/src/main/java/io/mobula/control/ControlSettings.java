@@ -68,10 +68,6 @@ public record ControlSettings(
             }
         }
 
-        public Timing withNodeTimeout(Duration timeout) {
-            return new Timing(timeout, driverGrace, heartbeat, requestLimit, infeasibleGrace, gossip);
-        }
-
         public Timing withRequestLimit(Duration limit) {
             return new Timing(nodeTimeout, driverGrace, heartbeat, limit, infeasibleGrace, gossip);
         }

@@ -2,10 +2,12 @@ package io.mobula.migration;
 
 import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.StoredForm;
+import io.mobula.api.spi.ValueOutline;
 import io.mobula.migration.checkpoint.EarlierValueReader;
 import io.mobula.migration.serve.PackedRequests;
 import io.mobula.migration.serve.ServeForms;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,14 @@ public final class AllMigrations implements Migration {
     @Override
     public Object contentOf(Record request) {
         return PackedRequests.content(request);
+    }
+
+    /** Release {@code bab90e384} saved pickles of protocol 5, which have these first bytes and this last one. */
+    @Override
+    public boolean isPickle(ValueOutline outline, byte[] snapshot) {
+        return outline.data() instanceof List<?> bytes
+                && Collections.indexOfSubList(bytes, List.of((byte) 0x80, (byte) 5)) == 0
+                && snapshot[snapshot.length - 1] == '.';
     }
 
     private byte[] withEntry(int kind, byte[] envelope) {

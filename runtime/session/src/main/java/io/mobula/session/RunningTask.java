@@ -200,10 +200,6 @@ public final class RunningTask implements TaskContext {
         return task == null;
     }
 
-    long deadlineNanos() {
-        return subject.deadlineNanos;
-    }
-
     void noteLostValue(Throwable told, RefKey ref) {
         lostValue = new LostValue(told, ref);
     }

@@ -1,17 +1,15 @@
 package io.mobula.folders;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.mobula.api.spi.IgnoreRules;
+import io.mobula.api.spi.ProcessLock;
 import io.mobula.api.spi.UserCache;
 import io.mobula.code.Sha256;
 import io.mobula.probe.LocalProcesses;
 import io.mobula.system.FileTrees;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,8 +18,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -43,9 +39,6 @@ public record FileCache(Path folder) {
     private static final String INDEX = ".index";
     private static final String SEAL = "sealed";
 
-    /** Closing any channel of a file ends this process's lock on it, so no second one may be opened. */
-    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
-
     /** Each host has its own folder, because locks may not work across a shared home. */
     public static FileCache ofUser(Path otherwise) {
         return new FileCache(
@@ -53,7 +46,7 @@ public record FileCache(Path folder) {
     }
 
     /** A folder that this process has for itself. */
-    record Slot(Path folder, FileChannel lock) implements AutoCloseable {
+    record Slot(Path folder, ProcessLock lock) implements AutoCloseable {
         Path index() {
             return indexOf(folder);
         }
@@ -89,8 +82,6 @@ public record FileCache(Path folder) {
         public void close() throws IOException {
             try (lock) {
                 var _ = folder.toFile().setLastModified(System.currentTimeMillis());
-            } finally {
-                LOCKED.remove(folder);
             }
         }
     }
@@ -149,7 +140,7 @@ public record FileCache(Path folder) {
     Optional<Slot> takeAgain(String description, Path program) throws IOException {
         for (int number = 1; ; number++) {
             Path copy = Path.of(pathOf(description) + "-" + number);
-            if (!Files.exists(Path.of(copy + ".lock"))) return Optional.empty();
+            if (!Files.exists(lockOf(copy))) return Optional.empty();
             Optional<Slot> slot = tryLock(copy, Optional.of(program));
             if (slot.isPresent()) return slot;
         }
@@ -171,21 +162,20 @@ public record FileCache(Path folder) {
     }
 
     private static Optional<Slot> tryLock(Path copy) throws IOException {
-        if (!LOCKED.add(copy)) return Optional.empty();
-        var lock = FileChannel.open(Path.of(copy + ".lock"), CREATE, WRITE);
-        if (lock.tryLock() != null) return Optional.of(new Slot(copy, lock));
-        lock.close();
-        LOCKED.remove(copy);
-        return Optional.empty();
+        return ProcessLock.tryTake(lockOf(copy)).map(lock -> new Slot(copy, lock));
+    }
+
+    private static Path lockOf(Path copy) {
+        return Path.of(copy + ".lock");
     }
 
     /** Deletes unused copies, the oldest first, until they are within their limits and the disk has this much room. */
     void makeRoom(long neededBytes) throws IOException {
         var used = new HashMap<Path, Long>();
         try (Stream<Path> entries = Files.list(folder.toRealPath())) {
-            entries.filter(Files::isDirectory)
-                    .filter(copy -> !LOCKED.contains(copy) && !copy.endsWith(KEPT) && !copy.endsWith(OFFERS))
-                    .forEach(copy -> used.put(copy, copy.toFile().lastModified()));
+            for (Path copy : entries.filter(Files::isDirectory).toList())
+                if (!ProcessLock.isHeldByThisProcess(lockOf(copy)) && !copy.endsWith(KEPT) && !copy.endsWith(OFFERS))
+                    used.put(copy, copy.toFile().lastModified());
         }
         var sizes = new HashMap<Path, Long>();
         used.keySet().forEach(copy -> sizes.put(copy, sizeOf(copy)));

@@ -2,28 +2,16 @@ package io.mobula.code;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.mobula.api.spi.MobulaModule;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Recognises Mobula's libraries (runs, workflows, tuning, training, serving and Python) on a class path, and compares their releases. */
+/** Recognises Mobula's libraries (runs, workflows, tuning, training, serving and Python) on a class path. */
 public final class Engine {
-    /** The jars of the libraries. Until {@code 4427cfea}, one of the last two held all classes. */
-    private static final Set<String> JARS = Set.of(
-            "mobula-json",
-            "mobula-yaml",
-            "mobula-runs",
-            "mobula-workflow",
-            "mobula-triggers",
-            "mobula-workflow-files",
-            "mobula-workflow-ml",
-            "mobula-tune",
-            "mobula-train",
-            "mobula-serve",
-            "mobula-python",
-            "mobula-ml",
-            "mobula-ml-lib");
+    /** These jars stand for all libraries. Until release {@code 4427cfea}, one of them held all classes. */
+    private static final Set<String> JOINT_JARS = Set.of("mobula-ml", "mobula-ml-lib");
 
     private static final List<String> PACKAGES = List.of(
             "io/mobula/json/",
@@ -44,17 +32,11 @@ public final class Engine {
     /** Has a number that grows from release to release. Libraries without it count as 0. */
     private static final String REVISION = "io/mobula/run/revision.txt";
 
-    /** The age of a job's libraries, compared with the node's. */
-    enum Age {
-        OLDER,
-        SAME,
-        NEWER
-    }
-
     private Engine() {}
 
     public static boolean isJar(String fileName) {
-        return JARS.contains(LibraryName.of(fileName));
+        String name = LibraryName.of(fileName);
+        return MobulaModule.isJarOf(MobulaModule.Kind.LIBRARY, name) || JOINT_JARS.contains(name);
     }
 
     /** Whether the file, such as {@code io/mobula/tune/Tuner.class}, is in a package of the libraries. */
@@ -68,9 +50,8 @@ public final class Engine {
         return entry.url(RUNS).isPresent() || entry.url(SERVING).isPresent();
     }
 
-    static Age age(List<CodeEntry> job, List<CodeEntry> node) throws IOException {
-        int lead = revision(job) - revision(node);
-        return lead == 0 ? Age.SAME : lead > 0 ? Age.NEWER : Age.OLDER;
+    static boolean haveOneRevision(List<CodeEntry> job, List<CodeEntry> node) throws IOException {
+        return revision(job) == revision(node);
     }
 
     private static int revision(List<CodeEntry> entries) throws IOException {

@@ -1,5 +1,6 @@
 package io.mobula.code;
 
+import io.mobula.api.spi.MobulaModule;
 import io.mobula.api.spi.ProcessVariables;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,22 +20,9 @@ public final class LibraryLoaders {
     /** No loader is ever unloaded. Programs in Java and in Python have different class paths, so one is too few. */
     private static final int MAX_LOADERS = 3;
 
-    /** Further jars that the libraries load. The runtime configures a job's Logback, and its modules share packages. */
-    private static final Set<String> FURTHER_JARS = Set.of(
-            "jakarta.activation-api",
-            "jakarta.mail-api",
-            "logback-classic",
-            "logback-core",
-            "mobula-bytecode",
-            "mobula-cli",
-            "mobula-cluster-config",
-            "mobula-control",
-            "mobula-core",
-            "mobula-migration",
-            "mobula-runtime",
-            "mobula-session",
-            "mobula-store",
-            "mobula-wire");
+    /** Further jars that the libraries load. The runtime configures a job's Logback. */
+    private static final Set<String> FURTHER_JARS =
+            Set.of("jakarta.activation-api", "jakarta.mail-api", "logback-classic", "logback-core", "mobula-migration");
 
     /** These differ from job to job, and no library keeps them. */
     private static final Set<String> PROPERTIES_OF_JOB = Set.of("user.dir", ProcessVariables.JOB_TOKEN_PROPERTY);
@@ -66,6 +54,7 @@ public final class LibraryLoaders {
         String name = jar.getFileName().toString();
         return Engine.isJar(name)
                 || EngineLibrary.ALL.stream().anyMatch(library -> library.hasJar(name))
+                || MobulaModule.isJarOf(MobulaModule.Kind.RUNTIME, LibraryName.of(name))
                 || FURTHER_JARS.contains(LibraryName.of(name));
     }
 

@@ -1,10 +1,10 @@
 package io.mobula.code;
 
+import io.mobula.api.spi.MobulaModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
 /**
@@ -15,22 +15,8 @@ import java.util.zip.ZipFile;
  * API is not used, because {@code io.mobula.api} always comes from the node.
  */
 final class OwnCode {
-    /** One class of each module that every node has. {@link JarKind} remembers what was found with this list. */
-    private static final List<String> MARKERS = Stream.of(
-                    "api/Mobula",
-                    "config/MobulaConfig",
-                    "bytecode/ClassFileAnalysis",
-                    "core/InvariantViolation",
-                    "migration/AllMigrations",
-                    "sim/SimWorld",
-                    "code/Manifest",
-                    "store/ObjectStore",
-                    "control/ControlClient",
-                    "session/MobulaSession",
-                    "cli/Main",
-                    "boot/RuntimeProvider")
-            .map(name -> "io/mobula/" + name + ".class")
-            .toList();
+    /** {@link JarKind} remembers what was found with this list. */
+    private static final List<String> MARKERS = MobulaModule.markersExcept(MobulaModule.Kind.LIBRARY);
 
     private OwnCode() {}
 
@@ -43,7 +29,7 @@ final class OwnCode {
     }
 
     private static boolean isOwnFolder(Path folder) throws IOException {
-        if (MARKERS.stream().noneMatch(marker -> Files.exists(folder.resolve(marker)))) return false;
+        if (MARKERS.stream().noneMatch(marker -> Files.exists(folder.resolve(marker + ".class")))) return false;
         Path own = folder.resolve("io/mobula");
         try (var files = Files.walk(folder)) {
             return files.noneMatch(file ->
@@ -53,7 +39,7 @@ final class OwnCode {
 
     private static boolean isOwnJar(Path jar) throws IOException {
         try (var zip = new ZipFile(jar.toFile())) {
-            if (MARKERS.stream().noneMatch(marker -> zip.getEntry(marker) != null)) return false;
+            if (MARKERS.stream().noneMatch(marker -> zip.getEntry(marker + ".class") != null)) return false;
             return zip.stream()
                     .noneMatch(entry -> !entry.getName().startsWith("io/mobula/") && isClass(entry.getName()));
         }

@@ -68,11 +68,9 @@ final class SuppliedLibraries {
         if (!engineIsLost && entries.stream().noneMatch(Engine::isIn)) return;
         List<CodeEntry> nodeEngine = openAll(Engine::isJar);
         if (nodeEngine.stream().noneMatch(Engine::isIn)) return;
-        Engine.Age age = Engine.age(entries, nodeEngine);
-        // A driver with older libraries cannot connect, even if the control log still lists it.
-        boolean driverNeedsIt = driver == Driver.RUNS_SHIPPED_ENGINE && age != Engine.Age.OLDER;
-        if (engineIsLost || (age != Engine.Age.NEWER && !driverNeedsIt)) replaceEngine(engineJars, nodeEngine);
-        else if (age != Engine.Age.SAME) return; // another release keeps the libraries that it was built with
+        // A driver with another revision cannot connect, even if the control log still lists it.
+        boolean driverNeedsIt = driver == Driver.RUNS_SHIPPED_ENGINE && Engine.haveOneRevision(entries, nodeEngine);
+        if (engineIsLost || !driverNeedsIt) replaceEngine(engineJars, nodeEngine);
         addLibraries();
     }
 

@@ -100,13 +100,6 @@ class SuppliedLibrariesTest {
     }
 
     @Test
-    void anOlderNodeReplacesNothing() throws IOException {
-        ship(jar("program.jar", Map.of(DECIDER, "job", REVISION, "10", SERVE, "job")));
-        driverIsDead = true;
-        assertEquals(List.of("job", "job", "none"), sources(manifest(), DECIDER, SERVE, NETTY));
-    }
-
-    @Test
     void aJobWithoutMobulasLibrariesGetsNothing() throws IOException {
         ship(jar("program.jar", Map.of(SETTINGS, "job")));
         driverIsDead = true;

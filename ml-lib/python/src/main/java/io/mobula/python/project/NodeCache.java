@@ -1,23 +1,19 @@
 package io.mobula.python.project;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.mobula.api.spi.ProcessLock;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.api.spi.UserCache;
 import io.mobula.run.log.HashInput;
 import io.mobula.workflow.folder.LocalFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
@@ -31,11 +27,9 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
 
     private static final Duration RENEW = Duration.ofHours(1);
     private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration THREAD_POLL = Duration.ofMillis(5);
     private static final Duration QUIET_WAIT = Duration.ofSeconds(1);
     private static final int KEY_CHARS = 32;
-
-    /** Closing any channel of a file ends this process's lock on it, so only one thread at a time may open one. */
-    private static final Map<Path, Semaphore> TURNS = new ConcurrentHashMap<>();
 
     /** The threads that renew the marks of the folders in use. */
     private static final Map<Path, Thread> IN_USE = new ConcurrentHashMap<>();
@@ -68,15 +62,10 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
         Files.createDirectories(root);
         boolean isNew;
         boolean isUsable;
-        Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
-        turn.acquire();
-        try (var lock = openLock(folder)) {
-            for (long polls = 1; !tryLock(lock); polls++) pause(folder, polls);
+        try (var _ = lock(folder)) {
             isNew = !isComplete(folder, within) && build(folder, within, builder);
             isUsable = Files.exists(folder.resolve(within));
             if (isUsable) keep(folder);
-        } finally {
-            turn.release();
         }
         if (isNew) evict();
         if (isNew || isUsable) return folder.resolve(within);
@@ -147,15 +136,11 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
         for (Path folder : ProjectListing.entries(root)) {
             if (!folder.getFileName().toString().matches("(code|environment)-\\p{XDigit}+") || !isUnused(folder))
                 continue;
-            Semaphore turn = TURNS.computeIfAbsent(folder, _ -> new Semaphore(1));
-            if (!turn.tryAcquire()) continue;
-            try (var lock = openLock(folder);
-                    var claim = tryLock(lock) ? BuildClaim.tryTake(folder).orElse(null) : null) {
+            try (var lock = ProcessLock.tryTake(lockOf(folder)).orElse(null);
+                    var claim = lock != null ? BuildClaim.tryTake(folder).orElse(null) : null) {
                 if (claim != null && isUnused(folder)) delete(folder);
             } catch (IOException failure) {
                 progress.accept("Could not delete the unused folder " + folder + ": " + failure);
-            } finally {
-                turn.release();
             }
         }
     }
@@ -173,16 +158,16 @@ record NodeCache(Path root, Map<String, String> variables, Consumer<String> prog
         return Path.of(folder + ".complete");
     }
 
-    /** The file is never deleted, because a process may be waiting for it. */
-    private static FileChannel openLock(Path folder) throws IOException {
-        return FileChannel.open(Path.of(folder + ".lock"), CREATE, WRITE);
+    private static Path lockOf(Path folder) {
+        return Path.of(folder + ".lock");
     }
 
-    private static boolean tryLock(FileChannel file) throws IOException {
-        try {
-            return file.tryLock() != null;
-        } catch (OverlappingFileLockException otherClassLoader) {
-            return false;
+    private ProcessLock lock(Path folder) throws IOException, InterruptedException {
+        for (long polls = 0; ; ) {
+            Optional<ProcessLock> lock = ProcessLock.tryTake(lockOf(folder));
+            if (lock.isPresent()) return lock.get();
+            if (ProcessLock.isHeldByThisProcess(lockOf(folder))) Thread.sleep(THREAD_POLL);
+            else pause(folder, ++polls);
         }
     }
 }

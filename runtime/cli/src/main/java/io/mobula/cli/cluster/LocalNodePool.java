@@ -3,16 +3,15 @@ package io.mobula.cli.cluster;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.NodeProvider;
 import io.mobula.api.resource.Resources;
+import io.mobula.api.spi.ProcessLock;
 import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ExecutorConfig;
 import io.mobula.config.MobulaConfig;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +39,7 @@ public final class LocalNodePool implements NodeProvider.Pool {
     private final Path settingsFile;
     private final List<String> overrides = new ArrayList<>();
     private final MobulaConfig config;
-    private final FileChannel lock;
+    private final ProcessLock lock;
 
     /** Includes nodes that have ended, until they are stopped. */
     private final Map<String, Child> children = new TreeMap<>();
@@ -62,11 +61,9 @@ public final class LocalNodePool implements NodeProvider.Pool {
                     "%s lists no control.nodes, so further nodes cannot find the cluster. Add the setting."
                             .formatted(settingsFile));
         ClusterFolder.createPrivateFolder(dataFolders());
-        lock = FileChannel.open(dataFolders().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        if (lock.tryLock() == null) {
-            lock.close();
-            throw new CommandFailed("An autoscaler already runs for %s. Stop it first.".formatted(folder.dir()));
-        }
+        lock = ProcessLock.tryTake(dataFolders().resolve("lock"))
+                .orElseThrow(() ->
+                        new CommandFailed("An autoscaler already runs for %s. Stop it first.".formatted(folder.dir())));
     }
 
     private Path dataFolders() {

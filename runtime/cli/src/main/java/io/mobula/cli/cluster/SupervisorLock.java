@@ -1,17 +1,16 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.api.spi.ProcessLock;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** File lock that allows one supervisor for each cluster folder, or one command that works on its hosts. The operating system releases it when the process ends for any reason. */
 public final class SupervisorLock implements AutoCloseable {
-    private final FileChannel channel;
+    private final ProcessLock lock;
 
-    private SupervisorLock(FileChannel channel) {
-        this.channel = channel;
+    private SupervisorLock(ProcessLock lock) {
+        this.lock = lock;
     }
 
     /** Takes the lock, or throws if another process has it. */
@@ -22,10 +21,7 @@ public final class SupervisorLock implements AutoCloseable {
     /** Takes the lock; empty if another process has it. */
     public static Optional<SupervisorLock> tryTake(ClusterFolder folder) {
         try {
-            FileChannel channel = FileChannel.open(folder.lock(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (channel.tryLock() != null) return Optional.of(new SupervisorLock(channel));
-            channel.close();
-            return Optional.empty();
+            return ProcessLock.tryTake(folder.lock()).map(SupervisorLock::new);
         } catch (IOException failed) {
             throw CommandFailed.of("Cannot lock " + folder.lock(), failed);
         }
@@ -41,7 +37,7 @@ public final class SupervisorLock implements AutoCloseable {
     @Override
     public void close() {
         try {
-            channel.close();
+            lock.close();
         } catch (IOException failed) {
             throw CommandFailed.of("Cannot release the lock of the cluster's folder", failed);
         }

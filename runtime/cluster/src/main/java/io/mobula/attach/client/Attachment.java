@@ -20,8 +20,6 @@ import io.mobula.control.ControlClient;
 import io.mobula.control.EventFeed;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
-import io.mobula.core.control.Operation;
-import io.mobula.core.control.OperationAnswer;
 import io.mobula.core.control.StateUpdate;
 import io.mobula.core.directory.DirectoryReply;
 import io.mobula.core.directory.DirectoryRequest;
@@ -314,11 +312,6 @@ public final class Attachment implements AutoCloseable {
      */
     public CompletionStage<DirectoryReply> ask(DirectoryRequest request) {
         return requests.ask(request);
-    }
-
-    /** Sends an operation to the leader of the control log. Fails like {@link #ask}. */
-    public CompletionStage<OperationAnswer> operate(Operation operation) {
-        return requests.operate(operation);
     }
 
     /**

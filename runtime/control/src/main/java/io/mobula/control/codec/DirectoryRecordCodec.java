@@ -27,7 +27,6 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.message.Lifetime;
 import io.mobula.core.message.WaitReason;
 import io.mobula.wire.CommonProtos;
-import io.mobula.wire.EarlierReasons;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -216,7 +215,7 @@ public final class DirectoryRecordCodec {
     }
 
     private static ActorEnd cause(ActorRecordProto.Dead dead) {
-        return dead.getOverQuota() ? ActorEnd.OVER_QUOTA : EarlierReasons.end(end(dead.getCause()), dead.getDetail());
+        return dead.getOverQuota() ? ActorEnd.OVER_QUOTA : end(dead.getCause());
     }
 
     static ActorEnd end(int code) {

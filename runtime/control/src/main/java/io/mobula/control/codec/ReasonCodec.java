@@ -6,7 +6,6 @@ import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.message.WaitReason;
 import io.mobula.core.message.WaitReason.Kind;
 import io.mobula.wire.CommonProtos;
-import io.mobula.wire.EarlierReasons;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,8 +28,7 @@ final class ReasonCodec {
 
     static WaitReason reason(String text, ReasonProto facts) {
         int kind = facts.getKind();
-        if (kind == 0) return EarlierReasons.read(text);
-        if (kind < 0 || kind >= KINDS.size()) return WaitReason.other(text);
+        if (kind <= 0 || kind >= KINDS.size()) return WaitReason.other(text);
         return new WaitReason(
                 KINDS.get(kind),
                 text,

@@ -3,9 +3,7 @@ package io.mobula.control.codec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ObjectId;
-import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
-import io.mobula.control.proto.WaitingProto;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlState;
@@ -257,29 +255,5 @@ class DirectoryCodecTest {
                             new GroupRecord(PAIR, 4, 1, new GroupRecord.Removed("x", true))));
             assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
         }
-    }
-
-    @Test
-    void theReasonsOfEarlierReleasesAreReadFromTheirWords() {
-        String quota = "the quota of project sales is only 1 cpu. Ask for less";
-        for (WaitReason why : List.of(
-                new WaitReason(WaitReason.Kind.UNDECIDED, "no nodes have been chosen yet"),
-                new WaitReason(WaitReason.Kind.OWN_PROCESS, "its process is starting"),
-                new WaitReason(WaitReason.Kind.QUOTA, quota),
-                new WaitReason(
-                        WaitReason.Kind.EXECUTORS,
-                        "its job's executors are being started on node-1.1, node-12.3",
-                        List.of(ProcessId.node(1, 1), ProcessId.node(12, 3))),
-                WaitReason.other("it is restarted: node-1.1 has printed " + quota)))
-            assertEquals(
-                    why,
-                    ReasonCodec.waiting(
-                            WaitingProto.newBuilder().setWhy(why.text()).build()));
-
-        var dead = DirectoryRecordCodec.record(actors().getLast()).toBuilder()
-                .setDead(ActorRecordProto.Dead.newBuilder().setCause(8).setDetail(quota));
-        assertEquals(
-                new ActorRecord.Dead(ActorEnd.OVER_QUOTA, quota, Opaque.EMPTY),
-                DirectoryRecordCodec.record(dead.build()).state());
     }
 }

@@ -4,6 +4,7 @@ import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyAdmin.KeyState;
 import io.mobula.api.spi.KeyAdmin.SavedMap;
 import io.mobula.api.spi.KeyAdmin.Timer;
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.SavedValue;
 import io.mobula.api.spi.ValueOutline;
@@ -79,7 +80,7 @@ final class KeyInspection {
         boolean isPickle = outline.type().equals("byte[]")
                 && (definition.hasSavesPickles()
                         ? definition.getSavesPickles()
-                        : EarlierPickles.isPickle(outline, snapshot));
+                        : Migration.get().isPickle(outline, snapshot));
         if (!isPickle) return outline;
         String advice = " only Python can read this state. To see it, call a method of the actor";
         return new ValueOutline("Python pickle", ValueOutline.GAP + advice, false);

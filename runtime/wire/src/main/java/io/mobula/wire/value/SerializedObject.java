@@ -1,6 +1,5 @@
 package io.mobula.wire.value;
 
-import io.mobula.api.error.CodedException;
 import io.mobula.wire.value.Shell.Held;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -51,13 +50,6 @@ final class SerializedObject {
             "javax.net",
             "org.xml.sax",
             "sun.util");
-
-    /**
-     * Streams name this class in place of the superclass {@link CodedException}, because processes of earlier releases
-     * lack that class and would refuse the exception. Neither has fields, and a reader skips a superclass that the
-     * exception does not have.
-     */
-    private static final Class<?> IN_PLACE_OF_CODED = IllegalStateException.class;
 
     private static boolean isAllowed(Class<?> named) {
         Class<?> type = named;
@@ -225,14 +217,7 @@ final class SerializedObject {
         }
 
         @Override
-        protected void writeClassDescriptor(ObjectStreamClass description) throws IOException {
-            boolean hidden = description.forClass() == CodedException.class;
-            super.writeClassDescriptor(hidden ? ObjectStreamClass.lookup(IN_PLACE_OF_CODED) : description);
-        }
-
-        @Override
-        protected void annotateClass(Class<?> written) throws IOException {
-            Class<?> type = written == CodedException.class ? IN_PLACE_OF_CODED : written;
+        protected void annotateClass(Class<?> type) throws IOException {
             if (!isAllowed(type))
                 throw new InvalidClassException(type.getName(), "it is a class of the JDK that does not travel");
             named.put(type.getName(), type);
