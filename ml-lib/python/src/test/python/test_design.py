@@ -22,7 +22,7 @@ LAYERS = [
     {"_protocol", "_suggestions"},
     {"_remote", "tuning", "training"},
     {"_flow", "_client", "actor"},
-    {"_libraries"},
+    {"_libraries", "_migration"},
     {"_worker"},
     {"__init__"},
     {"__main__", "testing", "util"},

@@ -108,7 +108,7 @@ def add_to(pickled: bytes, classes: Iterable[type]) -> bytes:
 
 
 def stored_in(saved: bytes) -> dict[str, Shape]:
-    """By `name_of` each class. Release bab90e384 has stored none."""
+    """By `name_of` each class. Empty for a pickle without shapes."""
     if not saved.startswith(_START):
         return {}
     begin = len(_START) + _LENGTH.size

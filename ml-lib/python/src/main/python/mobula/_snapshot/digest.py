@@ -36,7 +36,7 @@ def digest_with(value: object, identify: Callable[[Any], str | None]) -> str:
 def without_run(data: bytes) -> bytes:
     """Makes a path in the folder of a run count like the same path in the node's original copy.
 
-    So a task whose argument comes from `__file__` is the same task in a replay, and in a run of an earlier release.
+    So a task whose argument comes from `__file__` is the same task in a replay, in whichever copy that runs.
     Both names have the same length, which a pickle needs.
     """
     return _NAME.sub(code_name, data) if code_name else data

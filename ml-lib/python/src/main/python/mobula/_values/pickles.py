@@ -25,7 +25,7 @@ _MAX_JOINED_BYTES = 1 << 14
 _HEAD_OF_ONE_PART = struct.Struct("<3q40x")
 _MAX_HANDLE_BYTES = 16 << 20
 _HAS_TENSORS = 1
-"""Tells a worker of release f9ca2fbd that the value needs writable memory."""
+"""No reader needs this flag, but the digests of stored steps cover it."""
 
 _name_in_workers: contextvars.ContextVar[Callable[[Any], str]] = contextvars.ContextVar("name_in_workers")
 

@@ -12,10 +12,11 @@ from mobula._flow import changed_globals, failures, remote_functions
 from mobula._flow.changed_globals import ChangedGlobals, ModuleChanges, StepChanges
 from mobula._flow.steps import Steps
 from mobula._flow.workflow import Workflow, inputs_of
+from mobula._migration import checksums
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection, ask
 from mobula._remote import exits
-from mobula._settings import checksums, imports
+from mobula._settings import imports
 from mobula._snapshot.code_hash import project_roots
 from mobula._values.plain import for_any_language, for_python
 from mobula._worker import folders, hook, reads, script

@@ -1,4 +1,4 @@
-"""Pickles of earlier releases name this module."""
+"""The pickles that `DataPickle` writes in Java name this module."""
 
 from mobula._values.values import load_stored as load
 

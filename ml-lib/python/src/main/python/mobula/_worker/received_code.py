@@ -6,6 +6,7 @@ from collections.abc import Callable
 from types import FunctionType
 from typing import Any
 
+from mobula._migration import sent_code
 from mobula._names import MAIN
 from mobula._protocol import packing
 from mobula._protocol.messages import Code, Value
@@ -44,9 +45,7 @@ class _ReceivedCode:
     def _loaded(self) -> tuple[Settings, Any]:
         with libraries.watching():
             parts = self._classes.load(functools.partial(packing.load, self._value))
-        if not isinstance(parts[0], Settings):  # the code of release bab90e384
-            parts = received_settings.NONE, *parts[:3]
-        settings, target, sources, log_level = parts
+        settings, target, sources, log_level = sent_code.parts_of(parts)
         for function in vars(target).values() if isinstance(target, type) else [target]:
             if isinstance(function, FunctionType) and function.__globals__.get("__name__") == MAIN:
                 received_settings.join_aliases(function.__globals__)

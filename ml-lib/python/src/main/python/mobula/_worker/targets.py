@@ -2,7 +2,6 @@
 
 import contextlib
 import importlib
-import json
 import os
 import pickle
 import sys
@@ -12,10 +11,10 @@ from pathlib import Path
 from typing import Any
 
 from mobula._errors import TargetError
+from mobula._migration import checksums
 from mobula._names import MAIN
 from mobula._protocol import connection
 from mobula._remote import received_settings, stored_changes
-from mobula._settings import checksums
 from mobula._snapshot import VALUES_FILE, reader
 from mobula._worker import libraries
 from mobula._worker.call import open_calls
@@ -24,7 +23,6 @@ _MAX_LISTED = 30
 
 _folder_after_imports: str | None = None
 _project = Path()
-_of_earlier_upload: dict[str, list[checksums.Expected]] = {}
 
 prepared: dict[str, Callable[[Any], Any]] = {}
 """For the target that a program has started, the function that gives its code the arguments of that start."""
@@ -44,8 +42,8 @@ def set_folder(folder: str) -> None:
     work_in(folder, folder)
     if (file := _project / received_settings.FILE).exists():
         pickle.loads(file.read_bytes())
-    elif (file := _project / checksums.FILE).exists():
-        _of_earlier_upload.update(json.loads(file.read_bytes()))
+    else:
+        checksums.expect_those_in(_project)
 
 
 def work_in(top: str, folder: str) -> None:
@@ -83,9 +81,7 @@ def resolve(target: str) -> Any:
         if call := open_calls.get(getattr(connection.active, "call", None) or -1):
             call.count_imports(begin, modules)
     file = str(_project / VALUES_FILE) if module_name == MAIN else getattr(found, "__file__", None)
-    if target in _of_earlier_upload:
-        checksums.refuse_other_values(_of_earlier_upload[target], _project.resolve())
-        del _of_earlier_upload[target]  # the code may change them later
+    checksums.check_once(target, _project)
     with contextlib.suppress(FileNotFoundError):  # the user may have emptied the cache
         _folder_after_imports = os.getcwd()
     code = member(found, path, f"The module {module_name} ({file or 'no file'})")

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeShutdown implements AutoCloseable {
     /** Signals within this time count as one, because a script may pass on a signal that the node has got itself. */
     private static final Duration SAME_SIGNAL = Duration.ofSeconds(1);
-    /** The supervisors of all releases stop a node with SIGTERM, and close its standard input just afterwards. */
+    /** A supervisor stops a node with SIGTERM, and closes its standard input just afterwards. */
     private static final Duration SUPERVISOR_DELAY = Duration.ofMillis(200);
 
     private final Duration grace;

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** The rights in the journal: viewers read their project's streams, and runners write them. All other streams are for admins of the cluster. */
 public record JournalRules(Principal who) implements JournalGuard {
-    /** Tokens, logins and the audit log. Earlier releases put them among the streams of the default project. */
+    /** Tokens, logins and the audit log. They lie among the streams of the default project, but do not belong to it. */
     private static final String ACCESS = "access/";
 
     @Override

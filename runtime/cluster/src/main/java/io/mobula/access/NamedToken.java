@@ -16,8 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * A token of a person or a service, as the journal stores it: with a hash in place of its value.
  *
- * <p>Release {@code 4427cfea} reads {@code access/tokens/}, and ignores properties that it does not know. So a token with
- * projects or an expiry is stored in another folder, where that release cannot mistake it for an unlimited one.
+ * <p>Unlimited tokens lie in one folder, and those with projects or an expiry in another. A name is unique across both.
  */
 public record NamedToken(
         String name, Grants grants, Optional<Instant> expiresAt, Instant createdAt, String createdBy, String sha256) {

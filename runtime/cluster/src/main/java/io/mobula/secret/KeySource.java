@@ -22,7 +22,7 @@ public interface KeySource {
     /** The options that make {@code mobula secret} use these secrets, each after a space. */
     String options();
 
-    /** The source on a cluster. Each project has its own key; that of the default project is the one of earlier releases. */
+    /** The source on a cluster. Each project has its own key. */
     record ClusterToken(Token token, ProjectName project) implements KeySource {
         public ClusterToken(Token token) {
             this(token, ProjectName.DEFAULT);

@@ -57,7 +57,7 @@ public final class EventLog implements AutoCloseable {
     /** @param source the node's name */
     public static EventLog open(Path folder, String source) throws IOException {
         var log = new EventLog(source, folder);
-        // CLUSTER comes first: earlier releases wrote all kinds to its folder.
+        // CLUSTER comes first: if its folder has events of other kinds, they are the older ones.
         for (EventKind kind : EventKind.values())
             if (kind == EventKind.CLUSTER || Files.isDirectory(kind.folderIn(folder))) log.load(kind);
         return log;

@@ -70,7 +70,7 @@ class TokenCheckTest {
     @Test
     void aTokenExpiresAlsoWhileItIsInUse() {
         Principal who = create("admin", Optional.of(now.plusSeconds(60)));
-        assertEquals(List.of(), journal.listAll("access/tokens/"), "an earlier release would ignore the expiry");
+        assertEquals(List.of(), journal.listAll("access/tokens/"));
         who.requireValid();
         now = now.plusSeconds(60);
         assertThrows(ConnectionException.class, who::requireValid);

@@ -92,7 +92,7 @@ record FolderWriter(FolderIndex index, FolderWatch watch, Side side) {
         if (!Files.isDirectory(folder)) Files.createDirectories(folder);
     }
 
-    /** Earlier releases have saved folders without permissions. */
+    /** A folder whose entry has no permissions keeps the default ones. */
     private void writeFolder(Path place, FileEntry wanted) throws IOException {
         makeFolder(place);
         if (wanted.getPermissions() != 0)

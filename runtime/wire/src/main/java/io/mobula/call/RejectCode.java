@@ -22,7 +22,7 @@ public enum RejectCode {
     PROCESS_DEAD(ErrorCode.SESSION_CLOSED, "Rejoin as a new incarnation."),
     HELLO_INVALID(ErrorCode.FRAME_INVALID, "Check that both sides run the same release."),
     NOT_READY(ErrorCode.CONNECTION_REFUSED, "Try again in a moment."),
-    /** A code of a newer release. */
+    /** A code that this process does not know. */
     OTHER(ErrorCode.CONNECTION_REFUSED, "See the log of the process that refused the connection.");
 
     private final ErrorCode error;

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param subject the run, job, node or other thing that the call was about; a reason may follow after a colon
  * @param from the caller's IP address, or the account that ran a command; empty for {@code mobula token}
  * @param status the HTTP status of the answer
- * @param project empty for a change of the whole cluster, and in the entries of release {@code 4427cfea}
+ * @param project empty for a change of the whole cluster, and if the stored entry names none
  */
 public record AuditEntry(
         Instant time,

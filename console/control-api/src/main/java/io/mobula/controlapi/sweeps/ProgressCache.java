@@ -61,8 +61,8 @@ final class ProgressCache<M extends ProgressModel<?>> {
         ProgressReader<M> reader = reader(id);
         synchronized (reader) {
             M progress = reader.refresh(runs.store().journal())
-                    .orElseThrow(() -> ApiException.notFound("The " + noun + " " + id
-                            + " has recorded no progress. It is still starting, or an earlier release has run it."));
+                    .orElseThrow(() -> ApiException.notFound(
+                            "The " + noun + " " + id + " has recorded no progress. It may still be starting."));
             return view.apply(new Recorded<>(run, isExecuted, reader.job(), reader.earlierJobs(), progress));
         }
     }

@@ -786,8 +786,8 @@ components:
     FileKind:
       type: string
       description: >-
-        The key that says what a step of a workflow file does, such as `sql` or `wait-for`. Absent for other steps, and if an
-        earlier release has stored the workflow.
+        The key that says what a step of a workflow file does, such as `sql` or `wait-for`. Absent for other steps, and if the
+        stored workflow does not name it.
     StepMark:
       type: string
       description: Present if a person has ended the step without running it. Its state is then `succeeded` or `skipped`.
@@ -1072,7 +1072,7 @@ components:
         exampleInput: { type: string, description: JSON text with the fields of the input. }
         registeredAt: { type: string, format: date-time }
         startable: { type: boolean, description: False if the embedded program that registered it has ended. }
-        version: { type: integer, description: Absent if an earlier release has registered the workflow. }
+        version: { type: integer, description: Absent if the registration has no number. }
         description: { type: string }
         labels: { type: object, additionalProperties: { type: string } }
         owners: { type: array, items: { type: string } }

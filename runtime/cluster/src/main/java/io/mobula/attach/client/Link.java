@@ -305,7 +305,7 @@ final class Link implements AutoCloseable {
     }
 
     /**
-     * The refusal's code. Codes of newer releases or of other areas become {@code CONNECTION_REFUSED}; the text is
+     * The refusal's code. Codes of other areas become {@code CONNECTION_REFUSED}; the text is
      * kept.
      */
     private static ErrorCode code(ToDriver.Failed failed) {

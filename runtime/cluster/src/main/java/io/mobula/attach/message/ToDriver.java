@@ -89,7 +89,7 @@ public sealed interface ToDriver {
     /**
      * A refusal or failure.
      *
-     * @param code a name of {@code ErrorCode}, of this release or a newer one
+     * @param code a name of {@code ErrorCode}
      */
     record Failed(String code, String text) implements Answer {
         /** The code that stands for an {@link IllegalArgumentException}. */

@@ -117,7 +117,7 @@ public final class SnapshotCodec {
         return state;
     }
 
-    /** Snapshots of earlier releases do not say when a node was listed. Any later version does as well: at worst a process is sent an entry that it has. */
+    /** The version at which a node was listed is optional. Any later version does as well: at worst a process is sent an entry that it has. */
     private static Membership membership(ClusterView view, ControlSnapshotProto proto) {
         Membership membership = Membership.EMPTY.at(view.version());
         for (int i = 0; i < view.nodes().size(); i++) {

@@ -17,7 +17,7 @@ import org.apache.ratis.util.LifeCycle;
 
 /**
  * Ratis' gRPC transport with one change: a {@linkplain FollowerRanking spare} follower of the journal gets its entries in
- * groups (JRN-14). The messages are those of plain gRPC, so the other replicas may be of any release.
+ * groups (JRN-14). The messages are those of plain gRPC.
  */
 final class PacedGrpc implements RpcType {
     /** The time between two messages to a spare follower. A write waits at most this long for another follower that stalls. */

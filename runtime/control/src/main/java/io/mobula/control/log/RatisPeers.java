@@ -27,7 +27,7 @@ final class RatisPeers {
     }
 
     static Replica replica(RaftPeer peer) {
-        // Logs of earlier releases have no Pekko address; the replica sends it when it offers itself.
+        // The Pekko address is optional; a replica also sends it when it offers itself.
         String contact = Objects.requireNonNullElse(peer.getClientAddress(), "");
         return new Replica(peer.getId().toString(), peer.getAddress(), contact);
     }

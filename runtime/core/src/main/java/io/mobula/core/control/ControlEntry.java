@@ -32,7 +32,7 @@ public sealed interface ControlEntry {
         }
     }
 
-    /** Occurs only in stored logs. Nodes with a lower version cannot join after it. Has no effect if such a node lives. */
+    /** Occurs only in the logs of earlier releases. Nodes with a lower version cannot join after it. Has no effect if such a node lives. */
     record ProtocolRaised(int version) implements ControlEntry {}
 
     record NodeDown(ProcessId node, Cause cause, String detail) implements ControlEntry {}

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param contact {@code host:port} for nodes
  */
 public record Replica(String id, String address, String contact) {
-    /** The name of the node that the replica was created for; empty for replicas of early releases. */
+    /** The name of the node that the replica was created for; empty for replicas of earlier releases. */
     public Optional<String> node() {
         int end = id.indexOf('/');
         return end < 0 ? Optional.empty() : Optional.of(id.substring(0, end));

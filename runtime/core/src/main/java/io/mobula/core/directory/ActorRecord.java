@@ -53,7 +53,7 @@ public record ActorRecord(ActorSpec spec, long version, int epoch, State state) 
     public record Dead(ActorEnd cause, String detail, Opaque failure) implements State {
         private static final String KILLED_BY = "it was killed by";
 
-        /** The detail for a {@code kill()} without a reason. Control logs of earlier releases have this form (ADR 101). */
+        /** The detail for a {@code kill()} without a reason. The control log stores these words (ADR 101). */
         public static String plainKillBy(String caller) {
             return KILLED_BY + " " + caller;
         }

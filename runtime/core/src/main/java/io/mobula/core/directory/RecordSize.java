@@ -42,7 +42,7 @@ public final class RecordSize {
     static long of(GroupRecord group) {
         long bytes = FIXED_BYTES + group.spec().name().length();
         for (Demand bundle : group.spec().bundles()) bytes += PER_ITEM_BYTES + of(bundle);
-        // Other groups keep the size that earlier releases count, so that all replicas forget the same records.
+        // Sizes decide which records are forgotten, so a stored log replays alike only while they stay the same.
         if (group.spec().detached()) bytes += of(group.spec().process().orElseThrow());
         return bytes
                 + switch (group.state()) {

@@ -28,8 +28,7 @@ public final class GpuDevices {
 
     /**
      * Chooses the first free devices for the whole part of an amount, and for its fraction the fullest device that has
-     * room, which keeps the others whole. Empty if the amount does not fit. Only demands of earlier releases have both
-     * parts.
+     * room, which keeps the others whole. Empty if the amount does not fit.
      */
     public static Optional<Demand> choose(long[] room, long units) {
         var share = new ArrayList<Demand.Amount>();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the factory uses a saved map.
  *
  * <p>A snapshot is an array of the state, the saved answers, a random number, and the recent changes of saved maps if the
- * actor has any. Those of earlier releases end after the answers.
+ * actor has any. Only the first two are required.
  */
 final class Restoration {
     private static final int RECENT_CHANGES = 3;

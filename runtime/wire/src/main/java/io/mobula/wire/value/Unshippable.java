@@ -130,7 +130,7 @@ public final class Unshippable extends RuntimeException {
         return aboutLambda ? new CaptureException(code, message, this) : new ValueException(code, message, this);
     }
 
-    /** Exceptions that an earlier release has saved have no path. */
+    /** A stream without the path gives an empty one. */
     private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
         in.defaultReadObject();
         if (innermostFirst == null) innermostFirst = new ArrayList<>();

@@ -10,6 +10,7 @@ import enum
 import hashlib
 import importlib
 import inspect
+import json
 import os
 import sys
 import types
@@ -20,13 +21,26 @@ from typing import Any
 from mobula._settings.parts import name_of
 from mobula._settings.start import checksum_of_text
 
-FILE = ".mobula-globals.json"
+_FILE = ".mobula-globals.json"
 
 Expected = tuple[str, tuple[str, ...], str]
 """A module, a path that begins with one of its globals, and the checksum of the value there."""
 
 _MISSING = ("missing",)
 _MODULES_WITH_EXACT_REPR = ("datetime", "decimal", "fractions", "uuid")
+_by_target: dict[str, list[Expected]] = {}
+
+
+def expect_those_in(project: Path) -> None:
+    if (file := project / _FILE).exists():
+        _by_target.update(json.loads(file.read_bytes()))
+
+
+def check_once(target: str, project: Path) -> None:
+    """Call it after the import of the target."""
+    if target in _by_target:
+        refuse_other_values(_by_target[target], project.resolve())
+        del _by_target[target]  # the code may change them later
 
 
 def part_of(value: Any, path: Sequence[str]) -> Any:

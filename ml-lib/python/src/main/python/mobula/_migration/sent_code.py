@@ -1,0 +1,10 @@
+"""The pickles of remote functions and classes, which detached actors and keys have stored."""
+
+from typing import Any
+
+from mobula._remote import received_settings
+
+
+def parts_of(stored: tuple[Any, ...]) -> tuple[Any, ...]:
+    """The settings, the target, its sources and the log level. Release bab90e384 has stored no settings."""
+    return stored if isinstance(stored[0], received_settings.Settings) else (received_settings.NONE, *stored[:3])
