@@ -1,7 +1,11 @@
 package io.mobula.api.spi;
 
+import io.mobula.api.Mobula;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,4 +54,23 @@ public interface Migration {
      * @param outline that of the snapshot, which is an array of bytes
      */
     boolean isPickle(ValueOutline outline, byte[] snapshot);
+
+    /** Returns a deployment's blueprints with a ref in place of each value that they have kept. */
+    Object withRefs(Record blueprints, Mobula mobula);
+
+    /** @param facts the texts that a fingerprint has in place of a list of files, by the hashes of their paths */
+    SavedPaths pathsOf(Map<String, String> facts);
+
+    /** The files of a sweep or a training run, as its fingerprint describes them. Methods read the disk. */
+    interface SavedPaths {
+        /**
+         * The hashes of the paths that were missing or empty, and of those folders that changed while the work ran.
+         *
+         * @param endMillis the last time at which the work may have written a file
+         */
+        List<String> outputs(Collection<Path> paths, long endMillis);
+
+        /** One phrase for each of these paths that has a fact, and other contents now. */
+        List<String> changes(Collection<Path> paths, RunStorage storage);
+    }
 }

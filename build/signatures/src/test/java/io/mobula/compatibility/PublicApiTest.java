@@ -53,7 +53,6 @@ class PublicApiTest {
             "io.mobula.serve.infer.InferBatch",
             "io.mobula.serve.infer.InferDecoder",
             "io.mobula.serve.infer.InferEncoder",
-            "io.mobula.serve.infer.JsonPlace",
             "io.mobula.train.collective.Endpoint",
             "io.mobula.train.collective.Hub",
             "io.mobula.train.collective.Membership",

@@ -1,26 +1,14 @@
 package io.mobula.compatibility;
 
 import static io.mobula.run.earlier.EarlierBytes.assertReads;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.ConnectOptions;
-import io.mobula.api.Mobula;
-import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.Transaction;
-import io.mobula.run.earlier.EarlierBytes;
-import io.mobula.run.log.Streams;
 import io.mobula.run.progress.Headline;
 import io.mobula.run.progress.ProgressHeader;
-import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.progress.Series;
-import io.mobula.run.record.RecordCodec;
-import io.mobula.run.record.RecordJournal;
 import io.mobula.train.progress.TimeShares;
-import io.mobula.train.progress.TrainProgress;
 import io.mobula.train.progress.TrainUpdate;
 import io.mobula.tune.progress.SweepUpdate;
 import io.mobula.tune.progress.TrialRow;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The bytes in these tests are those that earlier releases have written to progress logs. */
 class ProgressFormatTest {
@@ -161,24 +148,5 @@ class ProgressFormatTest {
                 "0100000000000000",
                 new ProgressHeader(
                         new ProgressHeader.Edition(0, 0), false, 0, new Headline(0, 0, Map.of()), Optional.empty()));
-    }
-
-    @Test
-    void entriesOfUnknownKindsAreSkippedInBothFormats(@TempDir Path folder) {
-        byte[] earlier = EarlierBytes.of("01 63");
-        byte[] later = EarlierBytes.of("03 60 9a06 00"); // the variant 99 of a TrainUpdate
-        assertEquals(Optional.empty(), RecordCodec.readIfKnown(earlier, SweepUpdate.class));
-        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder))) {
-            RecordJournal journal = RecordJournal.of(RunStorage.of(mobula));
-            String log = Streams.PROGRESS.of("train.t-1");
-            var change = new Transaction()
-                    .setHeader(log, EarlierBytes.of("0102030104050600"))
-                    .append(log, earlier)
-                    .append(log, later);
-            journal.commit(RecordJournal.append(change, log, new TrainUpdate.Points("a", curve())));
-            var reader = new ProgressReader<>("train.t-1", TrainProgress::new);
-            assertEquals(
-                    Map.of("a", curve()), reader.refresh(journal).orElseThrow().curves());
-        }
     }
 }

@@ -129,10 +129,10 @@ public final class AttachedRuns {
     public boolean isExecuted(RunSummary run) {
         if (run.state().hasEnded()) return false;
         if (!isAttached(run)) return true;
-        if (UnsavedRuns.isUnsaved(run)) // earlier releases name no process
-        return process(run, storage)
-                    .map(process -> !storage.hasEnded(process))
-                    .orElseGet(() -> UnsavedRuns.isReporting(store.journal(), run.id(), System.currentTimeMillis()));
+        if (UnsavedRuns.isUnsaved(run))
+            return process(run, storage)
+                    .filter(process -> !storage.hasEnded(process))
+                    .isPresent();
         Optional<String> parent = parent(run);
         if (parent.isPresent()) return run.state() != State.PAUSED && isLive(parent.get());
         String holder = run.program().substring(PREFIX.length());

@@ -95,7 +95,7 @@ public record RegisteredWorkflows(RunClient client) {
         return Registration.current(client.journal(), workflow).value();
     }
 
-    /** A registration of an early release has none: it has only its first and its last record. */
+    /** Empty unless the registration has a fingerprint between its first and its last record. */
     public Optional<StoredFingerprint> fingerprint(String workflow) {
         List<byte[]> records = client.journal().pageOfBytes(Streams.WORKFLOW.of(workflow), 0);
         if (records.size() < 3) return Optional.empty();
@@ -186,7 +186,7 @@ public record RegisteredWorkflows(RunClient client) {
 
     /** Like {@link #checkInput(String, String)}, for a registration that was read already. */
     public void checkInput(Entry entry, String json) {
-        // An early release has stored no description, except that a workflow takes no input.
+
         JsonChecks checks = JsonChecks.load(entry.code().checks(), values());
         if (checks.has(JsonChecks.INPUT)) checks.check(JsonChecks.INPUT, json);
         else if (!entry.registration().takesInput())

@@ -63,7 +63,7 @@ public final class UnsavedRuns {
     }
 
     /** Whether the run's recorder has written recently. */
-    static boolean isReporting(RecordJournal journal, String run, long nowMillis) {
+    private static boolean isReporting(RecordJournal journal, String run, long nowMillis) {
         return ProgressHeader.find(journal, run)
                 .filter(header -> nowMillis - header.writtenMillis() < SILENCE.toMillis())
                 .isPresent();

@@ -12,7 +12,7 @@ final class VersionRules {
      *
      * @param highest the highest number that a version has had; 0 before the first one
      * @param kept the oldest first
-     * @param current empty if the workflow is not registered, or an early release has registered it
+     * @param current empty if the workflow is not registered, or its registration has no version
      */
     record Known(int highest, List<Version> kept, Optional<Version> current, Optional<Claim> claim) {}
 

@@ -1,6 +1,5 @@
 package io.mobula.serve;
 
-import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Blueprint(String owner, String name, String descriptor, int kind, List<@Nullable Object> captured)
         implements CodeReference {
-    /** The value of a captured ref. Earlier releases stored the value in place of the ref. */
+    /** Only the migration reads this stored record (ADR 101). */
     record Kept(@Nullable Object value) {}
 
     static Blueprint of(Serializable body) {
@@ -34,18 +33,6 @@ record Blueprint(String owner, String name, String descriptor, int kind, List<@N
                 code.kind(),
                 Collections.<@Nullable Object>unmodifiableList(
                         Arrays.<@Nullable Object>asList(taken.captured().clone())));
-    }
-
-    /** Returns a copy in which each value that an earlier release stored in place of a ref is a ref again. */
-    Blueprint withRefs(Mobula mobula) {
-        return new Blueprint(
-                owner,
-                name,
-                descriptor,
-                kind,
-                Collections.unmodifiableList(Arrays.asList(captured.stream()
-                        .map(value -> value instanceof Kept(Object kept) ? mobula.put(kept) : value)
-                        .toArray())));
     }
 
     /** The refs among the captured values. */

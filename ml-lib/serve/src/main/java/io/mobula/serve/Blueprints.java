@@ -48,24 +48,6 @@ record Blueprints(
         routes = List.copyOf(routes);
     }
 
-    /** Applies {@link Blueprint#withRefs} to the factory and to all routes. */
-    Blueprints withRefs(Mobula mobula) {
-        return new Blueprints(
-                deployment,
-                factory.withRefs(mobula),
-                routes.stream().map(route -> route.withRefs(mobula)).toList(),
-                each,
-                maxOngoing,
-                files,
-                environment,
-                drainTimeout,
-                model,
-                objectsOfKeys,
-                targetMetric,
-                asyncTimeout,
-                health);
-    }
-
     /** The refs that the factory and the routes captured. */
     List<ObjectRef<?>> refs() {
         return Stream.concat(Stream.of(factory), routes.stream().map(RouteSpec::body))

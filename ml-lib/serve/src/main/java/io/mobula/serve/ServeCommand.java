@@ -2,6 +2,7 @@ package io.mobula.serve;
 
 import io.mobula.api.Cluster;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.run.cli.ActionCommand;
 import io.mobula.run.cli.Actions;
 import io.mobula.serve.cli.ServeAccess;
 import io.mobula.serve.cli.ServeActions;
@@ -22,38 +23,18 @@ import java.util.function.Function;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
-public final class ServeCommand implements CommandProvider {
-    @Override
-    public String name() {
-        return "serve";
+public final class ServeCommand extends ActionCommand {
+    public ServeCommand() {
+        super("serve", "Show or change what a cluster serves.");
     }
 
     @Override
-    public String summary() {
-        return "Show or change what a cluster serves.";
-    }
-
-    @Override
-    public List<String> usage() {
-        return actions().usage();
-    }
-
-    @Override
-    public Optional<String> help(HelpRequest request) {
-        return actions().help(request);
-    }
-
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return actions().run(arguments, terminal);
-    }
-
-    private Actions<?> actions() {
+    protected Actions<?> actions() {
         return Actions.of(
                 this, ServeActions.class, console -> new ServeActions(console, new Access(console.terminal())));
     }
 
-    private record Access(Terminal terminal) implements ServeAccess {
+    private record Access(CommandProvider.Terminal terminal) implements ServeAccess {
         @Override
         public Optional<RolloutDetails> rollout(String name) {
             return terminal.mobula()

@@ -8,6 +8,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorDiedException;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
@@ -235,11 +236,11 @@ final class Serving implements Serve {
         }
     }
 
-    /** Creates the starters that an earlier release stored in the folder of a cluster. The stored data contains exactly this method name, so it must not change. */
+    /** Stored starters name this method, and have blueprints that need the migration (ADR 101). */
     @SuppressWarnings({"unused", "UnusedMethod"})
     private static Starter lambda$deploy$72a225c8$1(Mobula mobula, Blueprints stored) {
         var room = new Starter.Room(stored.each(), stored.maxOngoing(), Map.of());
-        return new Starter(mobula, room, mobula.put(stored.withRefs(mobula)));
+        return new Starter(mobula, room, mobula.put((Blueprints) Migration.get().withRefs(stored, mobula)));
     }
 
     /** Forgets a failed deploy, so that {@link #close()} does not remove an earlier version that still serves under this name. */

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.api.ConnectOptions;
+import io.mobula.api.Mobula;
+import io.mobula.api.ObjectRef;
+import io.mobula.api.spi.Migration;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.http.RouteKey;
 import io.mobula.serve.routing.KeyRule;
@@ -15,6 +19,7 @@ import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.ValueCodec;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +137,33 @@ class StoredFormsTest {
         assertEquals(List.of(new Facts.Path(Samples.jsonRoute("/m"), true, false)), facts.routes());
         assertFalse(facts.limits().batchPaced());
         assertEquals(SentFiles.NONE, ((Blueprints) values.get(2)).files());
+    }
+
+    @Test
+    void theKeptValuesOfStoredBlueprintsBecomeRefs() {
+        var kept = new Blueprint("M", "n", "()V", 6, Arrays.asList(new Blueprint.Kept("weights"), null, 7));
+        var route = new RouteSpec.Single(Samples.jsonRoute("/m"), String.class, kept);
+        var stored = new Blueprints(
+                "m",
+                kept,
+                List.of(route),
+                ((Blueprints) decoded(EARLIER).get(2)).each(),
+                1,
+                SentFiles.NONE,
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
+            var today = (Blueprints) Migration.get().withRefs(stored, mobula);
+            assertEquals(
+                    List.of("weights", "weights"),
+                    today.refs().stream().map(ObjectRef::get).toList());
+            assertEquals(Arrays.asList(null, 7), today.factory().captured().subList(1, 3));
+        }
     }
 
     /** The compiler derives a lambda's name from the signature of its method and from the variables that it captures. */

@@ -74,7 +74,7 @@ record DetachedTraining(String name) implements Workflow.Durable<@Nullable Void,
     public @Nullable Void run(Steps w, @Nullable Void input) {
         String run = name;
         Task<Boolean> lead = () -> execute(run);
-        // The step of an earlier release has no result.
+        // Only a step that returns true has moved.
         for (int moves = 0; ; moves++) {
             String step = moves == 0 ? "train" : "train after move " + moves;
             if (!Objects.equals(w.task(step).cpus(0).retry(DetachedRuns.RETRY).run(lead), true)) return null;

@@ -207,8 +207,8 @@ class ProgressWriterTest {
     }
 
     @Test
-    void aSilentRunOfAnEarlierReleaseOnlyShowsAsFailed() {
-        store.journal().commit(recorded(new Transaction(), run, "gone", System.currentTimeMillis() - 61_000));
+    void aRunThatNamesNoProcessOnlyShowsAsFailed() {
+        store.journal().commit(recorded(new Transaction(), run, "gone", System.currentTimeMillis()));
         var change = new Transaction();
         RunStore.setSummary(change, UnsavedRuns.running(run, "").ownedBy("attached.unsaved." + run.id()));
         store.journal().commit(change);

@@ -39,7 +39,7 @@ public record TriggerStatus(
 
     /**
      * Begins the problem of a trigger that is behind. A component cannot hold this fact, because a further one would
-     * break the record patterns of released programs.
+     * break the record patterns of programs.
      */
     static final String BEHIND = "It is behind: ";
 

@@ -41,11 +41,11 @@ record DetachedSweep(String name) implements Workflow.Durable<@Nullable Void, @N
         }
     }
 
-    /** Loads the {@link SearchPlan}. Earlier releases have stored a {@link SweepPlan}. */
+    /** Loads the {@link SearchPlan}, or a {@link SweepPlan} without one (ADR 101). */
     static SweepSetup<?, ?> setup(Mobula mobula, String name, RunData data) {
         Object plan = DetachedRuns.plan(data);
-        return plan instanceof SweepPlan<?, ?> earlier
-                ? earlier.setup(mobula, name)
+        return plan instanceof SweepPlan<?, ?> plain
+                ? plain.setup(mobula, name)
                 : ((SearchPlan<?, ?>) plan).setup(mobula, name);
     }
 

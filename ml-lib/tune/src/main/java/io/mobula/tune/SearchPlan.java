@@ -24,46 +24,6 @@ record SearchPlan<C, M>(
         @AddedField int furtherWorkers,
         @AddedField @Nullable Integer giveUpAfter,
         @AddedField boolean samplerSetsTrials) {
-
-    SearchPlan(
-            SweepPlan<C, M> sweep,
-            List<Objective<M>> furtherObjectives,
-            List<Fn<C, Boolean>> constraints,
-            boolean distinct,
-            List<C> known,
-            List<Observation<C>> earlier,
-            int repeats,
-            OptionalDouble goal,
-            OptionalInt patience) {
-        this(sweep, furtherObjectives, constraints, distinct, known, earlier, repeats, goal, patience, 0, null, false);
-    }
-
-    SearchPlan(
-            SweepPlan<C, M> sweep,
-            List<Objective<M>> furtherObjectives,
-            List<Fn<C, Boolean>> constraints,
-            boolean distinct,
-            List<C> known,
-            List<Observation<C>> earlier,
-            int repeats,
-            OptionalDouble goal,
-            OptionalInt patience,
-            int furtherWorkers) {
-        this(
-                sweep,
-                furtherObjectives,
-                constraints,
-                distinct,
-                known,
-                earlier,
-                repeats,
-                goal,
-                patience,
-                furtherWorkers,
-                null,
-                false);
-    }
-
     /** @param trials the number of trials, including repeats */
     static <C, M> SearchPlan<C, M> of(SweepSetup<C, M> setup, int trials) {
         Options<C, M> o = setup.options();

@@ -40,7 +40,7 @@ public class Asset {
         this.codeVersion = codeVersion;
     }
 
-    /** Releases read partitions in this form, and the digests of their steps contain its name (ADR 101). */
+    /** The digests of finished steps contain the name of this class (ADR 101). */
     private static final class Partitioned extends Asset {
         private final Partitions partitions;
 

@@ -1,10 +1,8 @@
 package io.mobula.workflow;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.run.cli.ActionCommand;
 import io.mobula.run.cli.Actions;
 import io.mobula.workflow.cli.AssetsActions;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * The command {@code mobula assets}, which shows assets and records data from outside.
@@ -12,33 +10,13 @@ import java.util.Optional;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
-public final class AssetsCommand implements CommandProvider {
-    @Override
-    public String name() {
-        return "assets";
+public final class AssetsCommand extends ActionCommand {
+    public AssetsCommand() {
+        super("assets", "Show the assets of workflows, and which of them are stale.");
     }
 
     @Override
-    public String summary() {
-        return "Show the assets of workflows, and which of them are stale.";
-    }
-
-    @Override
-    public List<String> usage() {
-        return actions().usage();
-    }
-
-    @Override
-    public Optional<String> help(HelpRequest request) {
-        return actions().help(request);
-    }
-
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return actions().run(arguments, terminal);
-    }
-
-    private Actions<?> actions() {
+    protected Actions<?> actions() {
         return Actions.ofJournal(this, AssetsActions.class, console -> new AssetsActions(console, Assets::unknown));
     }
 }

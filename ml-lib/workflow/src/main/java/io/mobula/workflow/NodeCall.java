@@ -44,7 +44,7 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends, Runnable onRefusal)
     Optional<Value> execute(NodeOptions options, Optional<String> refused, Function<NodeCall, Optional<Value>> action) {
         if (refused.isPresent()) {
             String path = StepPaths.child(scope.path(), options.name());
-            // An earlier release has started such a step after a refusal too.
+            // A step that has begun continues (ADR 101).
             if (!LocalSteps.hasBegun(scope, path)) {
                 LocalSteps.skip(scope, path, refused.get() + " was not approved");
                 return Optional.empty();
@@ -113,7 +113,7 @@ record NodeCall(Scope scope, Function<String, NodeEnd> ends, Runnable onRefusal)
         return items.stream().map(item -> scope.save(item, name)).toList();
     }
 
-    /** Fails if the check refuses the items. A map that has begun continues: an earlier release may have started it. */
+    /** Fails if the check refuses the items. A map that has begun continues (ADR 101). */
     void checkItems(List<Value> items, FileSteps.ItemCheck check) {
         if (FanOut.hasBegun(scope)) return;
         var loaded = new ArrayList<@Nullable Object>();

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 /**
  * The state of a {@link Pool} at one moment.
  *
- * @param slots empty for a rate, and if only programs of an earlier release have recorded the pool
+ * @param slots empty for a rate, and if no program has recorded the pool's size
  * @param interval the least time between two starts
  * @param waiting sorted by state, priority and time. Keys take turns, so steps may start in another order
  */

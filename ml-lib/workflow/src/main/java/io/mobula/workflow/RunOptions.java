@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The user's function with options for the whole run. It is stored in place of the function, so that a workflow without
  * options keeps its stored form.
  *
- * <p>A new option is a component with {@link io.mobula.api.spi.AddedField}. The two nested records are the form in which
- * released deciders read the catalog and the choice after a failure (ADR 101).
+ * <p>A new option is a component with {@link io.mobula.api.spi.AddedField}. The two nested records are the stored form of
+ * the catalog and the choice after a failure (ADR 101).
  */
 record RunOptions(
         Serializable function,

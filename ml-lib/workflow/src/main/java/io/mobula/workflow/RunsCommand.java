@@ -1,13 +1,11 @@
 package io.mobula.workflow;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.run.RunClient;
+import io.mobula.run.cli.ActionCommand;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.log.RunCommand;
 import io.mobula.workflow.cli.RunsAccess;
 import io.mobula.workflow.cli.RunsActions;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * The command {@code mobula runs}, which shows and steers runs. It needs none of their classes.
@@ -15,33 +13,13 @@ import java.util.Optional;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
-public final class RunsCommand implements CommandProvider {
-    @Override
-    public String name() {
-        return "runs";
+public final class RunsCommand extends ActionCommand {
+    public RunsCommand() {
+        super("runs", "Show and steer the runs of workflows.");
     }
 
     @Override
-    public String summary() {
-        return "Show and steer the runs of workflows.";
-    }
-
-    @Override
-    public List<String> usage() {
-        return actions().usage();
-    }
-
-    @Override
-    public Optional<String> help(HelpRequest request) {
-        return actions().help(request);
-    }
-
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return actions().run(arguments, terminal);
-    }
-
-    private Actions<?> actions() {
+    protected Actions<?> actions() {
         return Actions.ofJournal(this, RunsActions.class, console -> new RunsActions(console, new Access()));
     }
 

@@ -123,7 +123,7 @@ record VersionContents(
                         "~ vars.%s: %s -> %s".formatted(name, shown(before.get(name)), shown(after.get(name)))));
         changes.addAll(metadata.changesFrom(earlier.metadata));
         if (changes.isEmpty()) changedFiles(earlier).forEach(path -> changes.add("~ the text of " + path));
-        if (!program.equals(earlier.program)) changes.add("~ the program: other jars, or another release of Mobula");
+        if (!program.equals(earlier.program)) changes.add("~ the program: other jars, or an upgrade of Mobula");
         return changes.isEmpty() ? List.of("~ a captured value") : changes;
     }
 

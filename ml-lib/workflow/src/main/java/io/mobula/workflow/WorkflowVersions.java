@@ -75,7 +75,7 @@ public final class WorkflowVersions {
         this.name = name;
     }
 
-    /** The kept versions, the newest first. A registration of an earlier release has none. */
+    /** The kept versions, the newest first.  */
     public List<Version> list() {
         Optional<Integer> current = current();
         return store.list(name).reversed().stream()
@@ -126,7 +126,7 @@ public final class WorkflowVersions {
         var wanted = VersionContents.of(workflow, client.storage());
         Optional<Registration.Version> version = known.get().version();
         if (version.isEmpty()) {
-            var changes = new ArrayList<>(List.of("~ the program: an earlier release has registered the workflow"));
+            var changes = new ArrayList<>(List.of("~ the program: its registration has no version"));
             registered
                     .fingerprint(name)
                     .ifPresent(stored -> changes.addAll(wanted.fingerprint().changesFrom(Fingerprint.of(stored))));

@@ -260,7 +260,7 @@ public final class Workflows {
         return new WorkflowVersions(client, name);
     }
 
-    /** The version that is registered under this name. Empty if none is, or if an early release has registered it. */
+    /** The version that is registered under this name. Empty if none is, or if its registration has no fingerprint. */
     public Optional<Fingerprint> registered(String name) {
         return new RegisteredWorkflows(client).fingerprint(name).map(Fingerprint::of);
     }

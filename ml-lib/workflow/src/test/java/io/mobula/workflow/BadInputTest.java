@@ -156,15 +156,13 @@ class BadInputTest {
     }
 
     @Test
-    void aRunWithARecordOfANewerReleaseFailsAndSaysSo() throws Exception {
+    void aRunWithARecordInAnUnknownFormatFailsAndSaysSo() throws Exception {
         String id = waiting(Workflows.on(mobula)).id();
         close();
         connect();
         RecordJournal.of(RunStorage.of(mobula))
                 .commit(new Transaction().append(Streams.EVENTS.of(id), new byte[] {99}));
-        assertFails(
-                "it is in format 99. If a newer release",
-                Workflows.on(mobula).startOnce("key", taskAndSignal(), null)::result);
+        assertFails("it is in format 99", Workflows.on(mobula).startOnce("key", taskAndSignal(), null)::result);
     }
 
     @Test

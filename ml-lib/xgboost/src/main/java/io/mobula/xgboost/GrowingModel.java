@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class GrowingModel {
     /** The attribute of a checkpoint that holds the {@link BestRound}. */
     private static final String BEST = "mobula_best_round";
-    /** The attribute with the number of rounds that were trained. Earlier releases did not write it. */
+    /** The attribute with the number of rounds that were trained. Without it, the saved rounds count. */
     private static final String TRAINED = "mobula_trained_rounds";
 
     private final NativeThread thread;
@@ -75,7 +75,7 @@ final class GrowingModel {
             int noted = saved.attribute(TRAINED).map(Integer::parseInt).orElse(0);
             trained = Math.min(schedule.rounds(), Math.max(rounds, noted));
             best = saved.attribute(BEST).map(BestRound::decode).orElse(BestRound.NONE);
-            // Earlier releases, and trainings without early stopping, have saved all rounds.
+            // A training without early stopping has saved all rounds.
             if (schedule.stopsEarly() && kind.canBeCut() && best.number() > 0 && best.number() < rounds)
                 start = cut(saved);
         }

@@ -1,14 +1,17 @@
 package io.mobula.migration;
 
+import io.mobula.api.Mobula;
 import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.StoredForm;
 import io.mobula.api.spi.ValueOutline;
 import io.mobula.migration.checkpoint.EarlierValueReader;
+import io.mobula.migration.serve.KeptValues;
 import io.mobula.migration.serve.PackedRequests;
 import io.mobula.migration.serve.ServeForms;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +76,16 @@ public final class AllMigrations implements Migration {
         return outline.data() instanceof List<?> bytes
                 && Collections.indexOfSubList(bytes, List.of((byte) 0x80, (byte) 5)) == 0
                 && snapshot[snapshot.length - 1] == '.';
+    }
+
+    @Override
+    public Object withRefs(Record blueprints, Mobula mobula) {
+        return KeptValues.withRefs(blueprints, mobula);
+    }
+
+    @Override
+    public SavedPaths pathsOf(Map<String, String> facts) {
+        return new PathFacts(facts);
     }
 
     private byte[] withEntry(int kind, byte[] envelope) {

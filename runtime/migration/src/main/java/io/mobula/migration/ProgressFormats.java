@@ -15,7 +15,6 @@ import static io.mobula.migration.Layout.text;
 
 import io.mobula.migration.Layout.Variant;
 import java.time.Duration;
-import java.util.stream.Stream;
 
 /** The earlier formats of the progress logs of sweeps and training runs. */
 final class ProgressFormats {
@@ -67,13 +66,13 @@ final class ProgressFormats {
     private static final Form SWEEP_SETUP =
             message(text(1), text(2), number(3), number(4), list(5, TEXT), map(6, PLAIN_VALUE), text(7));
 
-    static final Format SWEEP_UPDATE = knownOrSkipped(
+    static final Format SWEEP_UPDATE = positional(oneOf(
             new Variant(1, 1, SWEEP_SETUP),
             new Variant(2, 2, message(field(1, TRIAL_ROW), map(2, SERIES))), // TrialChanged
             new Variant(3, 3, message(map(1, COUNT), number(2), number(3), list(4, TEXT))), // Totals
-            new Variant(4, 4, message(text(1), text(2), text(3)))); // FirstFailure
+            new Variant(4, 4, message(text(1), text(2), text(3))))); // FirstFailure
 
-    static final Format TRAIN_UPDATE = knownOrSkipped(
+    static final Format TRAIN_UPDATE = positional(oneOf(
             new Variant(1, 1, message(text(1), number(2), map(3, PLAIN_VALUE), text(4))), // Setup
             new Variant(2, 2, message(number(1))), // Reserving
             new Variant(3, 3, message(number(1), number(2), list(3, TEXT))), // Started
@@ -81,20 +80,9 @@ final class ProgressFormats {
             new Variant(5, 5, message(number(1), number(2), list(3, RANK))), // Reached
             new Variant(6, 6, message(number(1), number(2), number(3), number(4), text(5))), // Committed
             new Variant(7, 7, message(number(1), text(2), text(3))), // Failed
-            new Variant(8, 8, message(text(1)))); // Resizing
+            new Variant(8, 8, message(text(1))))); // Resizing
 
     private ProgressFormats() {}
-
-    /** The readers of both formats skip an entry of an unknown kind, so it is translated to one that is unknown too. */
-    private static Format knownOrSkipped(Variant... variants) {
-        Format known = positional(oneOf(variants));
-        Format onlyMark = positional(number(1));
-        return bytes -> {
-            long mark = onlyMark.read(bytes).number(1);
-            boolean isKnown = Stream.of(variants).anyMatch(variant -> variant.mark() == mark);
-            return isKnown ? known.read(bytes) : new Fields();
-        };
-    }
 
     private static void readPoints(WireReader in, Fields series) {
         var steps = new WireWriter();

@@ -175,7 +175,7 @@ class StepDataTest extends FileTests {
                   a: {command: [echo, '{"id": 4, "id": 5}']}
                   b: {when: "${{ steps.a.json.id == 5 }}", command: ["false"]}
                 """);
-        Printed retried = command(() -> mobula, "run", folder.resolve("w.yaml"), "--retry", "data-1");
+        Printed retried = runOrRetry(() -> mobula, folder.resolve("w.yaml"), "retry", "data-1");
 
         assertEquals(1, warningsOfRepeatedKeys(failed), failed.err());
         // A retry prints only the lines that it adds to the log.

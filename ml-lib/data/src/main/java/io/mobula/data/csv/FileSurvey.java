@@ -55,7 +55,7 @@ final class FileSurvey {
         return tally;
     }
 
-    /** A part has no totals, even if its schema is missing, as in the outputs of earlier releases. */
+    /** A part has no totals, even if its schema is missing. */
     private static boolean isPart(TextFile file) {
         return FileOutput.isPart(Location.of(file.input().name()).name());
     }

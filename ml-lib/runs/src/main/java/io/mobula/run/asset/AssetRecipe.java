@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param step the step that produces the asset, or the map, loop or branch around it. Its assets are made together
  * @param inputs all assets that it may be made from
- * @param producers one for each step that produces it; empty if an earlier release has registered the workflow
+ * @param producers one for each step that produces it; empty if they are not known
  */
 public record AssetRecipe(
         @Field(1) String asset,

@@ -90,7 +90,7 @@ public record ModelStore(RecordJournal journal) {
         return numbered(model, moves.stream().map(Pin::version).toList(), List.of());
     }
 
-    /** The numbers are read last, so they cover all these versions, unless an earlier release has forgotten the model meanwhile. */
+    /** The numbers are read last, so they cover all these versions, unless the model was forgotten meanwhile. */
     private List<Numbered> numbered(String model, List<StoredVersion> versions, List<Pin> pins) {
         var numbers = new HashMap<String, Integer>();
         journal.read(

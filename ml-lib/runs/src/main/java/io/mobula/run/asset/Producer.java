@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param code the version of the step's code
  * @param cacheKey the key under which the step's result is cached; empty without a cache
- * @param madeWith empty for plain code, and for the versions of earlier releases
+ * @param madeWith empty if it is not known, as for plain code
  * @param reads the files and packages that the step and the steps without assets before it have used
  * @param changedReads a phrase for each of those that a later look has found changed
  */

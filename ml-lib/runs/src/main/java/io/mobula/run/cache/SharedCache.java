@@ -62,7 +62,7 @@ public interface SharedCache {
             return all;
         }
 
-        /** Empty if the bytes are damaged, or in a format of a later release. */
+        /** Empty if the bytes are damaged, or in an unknown format. */
         public static Optional<Entry> read(byte[] all) {
             if (all.length <= HASH_BYTES) return Optional.empty();
             byte[] record = Arrays.copyOf(all, all.length - HASH_BYTES);

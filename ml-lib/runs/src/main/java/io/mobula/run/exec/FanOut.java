@@ -40,8 +40,8 @@ public record FanOut(int concurrency, double minSuccess) {
     }
 
     /**
-     * Whether the map in this scope keeps the places of skipped items in its result. A map that an early release has
-     * begun does not, because the later steps of its run may have used the shorter list.
+     * Whether the map in this scope keeps the places of skipped items in its result. A map that has
+     * begun without the entry for that does not (ADR 101), because the later steps of its run may have used the shorter list.
      */
     public static boolean keepsSkippedItems(Scope scope) {
         String entry = scope.path() + "!gaps";

@@ -53,7 +53,7 @@ final class ItemOrder {
         return positions;
     }
 
-    /** Empty if a retry repeats the map, or an early release has begun it. */
+    /** Empty if a retry repeats the map, or no order is recorded. */
     private static List<Long> recorded(Scope map) {
         var digests = new ArrayList<Long>();
         for (int first = 0; first == digests.size(); first += ITEMS_PER_ENTRY)

@@ -19,7 +19,7 @@ public interface JsonCheck {
         return check.getClass().getName() + " " + JsonMapper.shared().writeValueAsString(check);
     }
 
-    /** Empty if only a later release can read the text. The run then is the first to check. */
+    /** Empty if this process cannot read the text, as without the module of workflow files. The run then is the first to check. */
     static Optional<JsonCheck> parse(String text) {
         String[] parts = text.split(" ", 2);
         try {
@@ -27,7 +27,7 @@ public interface JsonCheck {
             if (!JsonCheck.class.isAssignableFrom(type)) return Optional.empty();
             return Optional.ofNullable(
                     (JsonCheck) JsonInput.of(type).keepingDecimals().read(parts[1], IllegalArgumentException::new));
-        } catch (ClassNotFoundException | IllegalArgumentException laterRelease) {
+        } catch (ClassNotFoundException | IllegalArgumentException unreadable) {
             return Optional.empty();
         }
     }

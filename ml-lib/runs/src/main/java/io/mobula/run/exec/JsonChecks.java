@@ -52,7 +52,7 @@ public record JsonChecks(List<Named> all) {
                 .toList();
     }
 
-    /** The form of the first check with this name; empty if there is none that this release can read. */
+    /** The form of the first check with this name; empty if there is none that this process can read. */
     public Optional<FormField> form(String name) {
         return all.stream()
                 .filter(one -> one.name.equals(name))

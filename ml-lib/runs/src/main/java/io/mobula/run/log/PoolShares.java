@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 /**
  * The stored state of a pool that several programs may use.
  *
- * <p>Deciders of earlier releases read only the queue and the slots, and drop the rest when they write. So the limit that a
- * step gives to its own start never depends on the rest.
  *
  * @param queue the programs that want to start steps. The first one has the turn: only it may give out slots
  * @param slots the number of slots that each program holds. That of the program with the turn may be outdated

@@ -39,7 +39,7 @@ public record PoolTicket(
 
     /** Whether the entry has a slot while this program executes its run. Slots end with the program that gave them. */
     public static boolean holdsSlot(StepHistory entry, String program) {
-        // Earlier releases did not record the program.
+        // A slot that names no program holds for each one (ADR 101).
         return entry.kind() == StepKind.POOL
                 && entry.last() instanceof RunEvent.Running slot
                 && (slot.node().isEmpty() || slot.node().equals(program));

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param assetCode the digests of the steps that produce assets
  * @param zone the zone in which the workflow reads dates. It is {@link ZoneOffset#UTC} if the workflow has none, which differs
  *     from the zone with the name {@code UTC}
- * @param version empty if an earlier release has registered the workflow
+ * @param version empty if the registration has no kept version
  */
 @StoredRecord(20)
 public record Registration(

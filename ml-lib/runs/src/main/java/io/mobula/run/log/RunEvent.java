@@ -23,7 +23,7 @@ public sealed interface RunEvent {
      * @param codeHash the hash of the code that the body reaches; 0 for steps without a body
      * @param detail see {@link StepKind}
      * @param repeats how often the step had succeeded before a retry of the run made it run again
-     * @param arguments empty for steps without a body, and for those that an early release has recorded
+     * @param arguments empty if none are recorded, as for steps without a body
      * @param ticket present for the kind {@link StepKind#POOL}
      * @param assetVersions in the entry with the assets that a step has read or made, the version of each
      * @param mark present if a person has ended the step without running it
@@ -199,7 +199,7 @@ public sealed interface RunEvent {
     /**
      * Output of the body.
      *
-     * @param atMillis when the decider got it; empty for warnings, and in the records of earlier releases
+     * @param atMillis when the decider got it; empty if it is not known, as for warnings
      */
     @Field(5)
     record Printed(

@@ -30,7 +30,7 @@ public record StepCache(RunStorage storage) {
     /**
      * The result of a step, and the artifacts that the step has saved and read.
      *
-     * @param reads must be unchanged for a hit. Earlier releases have stored none
+     * @param reads must be unchanged for a hit
      */
     public record Entry(
             @Field(1) Value value,
@@ -70,7 +70,7 @@ public record StepCache(RunStorage storage) {
         return RecordJournal.of(storage).monotonic().record(streamOfStep(step), 0, StoredFingerprint.class);
     }
 
-    /** It lies among the results and has their header, so the cleanup of every release deletes it. */
+    /** It lies among the results and has their header, so the cleanup deletes it. */
     private static String streamOfStep(String step) {
         return Streams.CACHE.of("step-" + step);
     }

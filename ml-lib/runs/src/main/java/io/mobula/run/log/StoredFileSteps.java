@@ -18,7 +18,7 @@ public record StoredFileSteps(@Field(1) Map<String, FileStep> byPath) {
         return Optional.of(values.save(RecordCodec.bytes(this), "the kinds of a workflow's steps"));
     }
 
-    /** Is empty if an earlier release has stored the code, or if the saved value is lost. */
+    /** Is empty if the code has no such steps, or if the saved value is lost. */
     public static Map<String, FileStep> of(RunCommand.Define code, RunStorage storage) {
         var values = new Values(storage, ClassLoader.getPlatformClassLoader());
         try {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The fingerprint of a piece of work: named facts about its code, settings and inputs. Two pieces of work are the same
  * exactly if their fingerprints are equal, and {@link #differencesFrom} says in words what differs (ADR 106).
  *
- * <p>It may be a field of another record. Use an {@code Optional} there, because work of earlier releases has none. The
+ * <p>It may be a field of another record. The
  * facts of a whole workflow may exceed a transaction, so they are a {@linkplain #save saved value}.
  *
  * <p>Thread safety: immutable.
@@ -68,11 +68,6 @@ public record StoredFingerprint(@Field(1) List<Fact> facts) {
     /** Adds a setting. It is stored and shown as its {@link ValueText}, so it must not be a secret. */
     public StoredFingerprint withValue(String name, @Nullable Object value) {
         return with(new Fact("", name, false, new ValueText(part -> part).of(value)));
-    }
-
-    /** Adds code, or a value that must not be shown. Only the hash of its {@link ValueText} is stored. */
-    public StoredFingerprint withCode(String name, @Nullable Object value) {
-        return withDigest(name, new ValueText(part -> part).of(value));
     }
 
     /** Adds a text that changes exactly when the named thing does, such as a hash of data. Only its hash is stored. */

@@ -57,8 +57,7 @@ public final class ProgressReader<M extends ProgressModel<?>> {
         }
     }
 
-    /** Skips an entry of a kind that only a later release knows. */
     private static <E> void add(ProgressModel<E> model, byte[] entry) {
-        RecordCodec.readIfKnown(entry, model.entryType()).ifPresent(model::add);
+        model.add(RecordCodec.read(entry, model.entryType()));
     }
 }

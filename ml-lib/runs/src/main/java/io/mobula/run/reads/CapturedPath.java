@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
  * A file or a folder in the values of a sweep or a training run, as its program has seen it at a start.
  *
  * @param newestMillis when its newest file was changed; 0 for a file in a value, which is never an output
- * @param isUnwatched whether no task has watched it yet. Earlier releases have stored false
+ * @param isUnwatched whether no task has watched it yet
  * @param isRead whether a task may have read a file that was there before that task
  */
 public record CapturedPath(

@@ -71,42 +71,30 @@ record FieldType(int number, String name, Holder holder, ValueType type) {
         if (out.isZeroFrom(afterTag)) out.dropFrom(start);
     }
 
-    @Nullable
     Object readOne(int tag, WireReader in) {
         if (WireType.of(tag) != type.wireType()) throw new UnreadableRecord("its field " + name + " has another type");
         return type.read(in);
     }
 
     /** Puts the values that were read into the field's holder. */
-    Object gather(@Nullable List<@Nullable Object> found) {
-        List<@Nullable Object> values = found == null ? List.of() : found;
+    Object gather(@Nullable List<Object> found) {
+        List<Object> values = found == null ? List.of() : found;
         boolean isMissing = values.isEmpty();
         return switch (holder) {
-            case PLAIN -> known(isMissing ? type.read(new WireReader(ZEROS)) : values.getLast());
-            case OPTIONAL -> isMissing ? Optional.empty() : Optional.of(known(values.getLast()));
-            case OPTIONAL_INT -> isMissing ? OptionalInt.empty() : OptionalInt.of((Integer) known(values.getLast()));
-            case OPTIONAL_LONG -> isMissing ? OptionalLong.empty() : OptionalLong.of((Long) known(values.getLast()));
-            case OPTIONAL_DOUBLE ->
-                isMissing ? OptionalDouble.empty() : OptionalDouble.of((Double) known(values.getLast()));
-            case LIST -> addKnown(values, new ArrayList<>(values.size()));
-            case SET -> addKnown(values, new LinkedHashSet<>());
-            case SORTED_SET -> addKnown(values, new TreeSet<>());
+            case PLAIN -> isMissing ? type.read(new WireReader(ZEROS)) : values.getLast();
+            case OPTIONAL -> isMissing ? Optional.empty() : Optional.of(values.getLast());
+            case OPTIONAL_INT -> isMissing ? OptionalInt.empty() : OptionalInt.of((Integer) values.getLast());
+            case OPTIONAL_LONG -> isMissing ? OptionalLong.empty() : OptionalLong.of((Long) values.getLast());
+            case OPTIONAL_DOUBLE -> isMissing ? OptionalDouble.empty() : OptionalDouble.of((Double) values.getLast());
+            case LIST -> new ArrayList<>(values);
+            case SET -> new LinkedHashSet<>(values);
+            case SORTED_SET -> new TreeSet<>(values);
             case MAP -> putAll(values, new LinkedHashMap<>());
             case SORTED_MAP -> putAll(values, new TreeMap<>());
         };
     }
 
-    private Object known(@Nullable Object value) {
-        if (value == null) throw new UnreadableRecord("its field " + name + " is of an unknown kind");
-        return value;
-    }
-
-    private static Collection<Object> addKnown(List<@Nullable Object> values, Collection<Object> items) {
-        for (Object value : values) if (value != null) items.add(value);
-        return items;
-    }
-
-    private static Map<Object, Object> putAll(List<@Nullable Object> entries, Map<Object, Object> map) {
+    private static Map<Object, Object> putAll(List<Object> entries, Map<Object, Object> map) {
         for (Object one : entries) if (one instanceof Map.Entry<?, ?> entry) map.put(entry.getKey(), entry.getValue());
         return map;
     }

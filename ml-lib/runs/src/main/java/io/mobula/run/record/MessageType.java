@@ -15,11 +15,8 @@ abstract sealed class MessageType implements ValueType {
 
     abstract void writeFields(Object message, WireWriter out);
 
-    /**
-     * @param found the values for each of the {@link #fields}; null where the bytes have none
-     * @return null for a variant that this release does not know
-     */
-    abstract @Nullable Object build(List<@Nullable List<@Nullable Object>> found);
+    /** @param found the values for each of the {@link #fields}; null where the bytes have none */
+    abstract Object build(List<@Nullable List<Object>> found);
 
     final List<FieldType> fields() {
         List<FieldType> known = fields;
@@ -43,13 +40,13 @@ abstract sealed class MessageType implements ValueType {
     }
 
     @Override
-    public final @Nullable Object read(WireReader in) {
+    public final Object read(WireReader in) {
         return readFields(in.message());
     }
 
-    final @Nullable Object readFields(WireReader in) {
+    final Object readFields(WireReader in) {
         List<FieldType> all = fields();
-        var found = new ArrayList<@Nullable List<@Nullable Object>>(all.size());
+        var found = new ArrayList<@Nullable List<Object>>(all.size());
         for (int i = 0; i < all.size(); i++) found.add(null);
         while (in.hasMore()) {
             int tag = in.smallVarint();
@@ -58,7 +55,7 @@ abstract sealed class MessageType implements ValueType {
                 in.skip(WireType.of(tag));
                 continue;
             }
-            List<@Nullable Object> values = found.get(index);
+            List<Object> values = found.get(index);
             if (values == null) {
                 values = new ArrayList<>(1);
                 found.set(index, values);
@@ -107,7 +104,7 @@ abstract sealed class MessageType implements ValueType {
         }
 
         @Override
-        Object build(List<@Nullable List<@Nullable Object>> found) {
+        Object build(List<@Nullable List<Object>> found) {
             List<FieldType> fields = fields();
             var components = new Object[fields.size()];
             for (int i = 0; i < components.length; i++)
@@ -141,10 +138,9 @@ abstract sealed class MessageType implements ValueType {
         }
 
         @Override
-        @Nullable
-        Object build(List<@Nullable List<@Nullable Object>> found) {
-            for (List<@Nullable Object> values : found) if (values != null) return values.getLast();
-            return null;
+        Object build(List<@Nullable List<Object>> found) {
+            for (List<Object> values : found) if (values != null) return values.getLast();
+            throw new UnreadableRecord("it has an unknown kind of " + type.getSimpleName());
         }
     }
 
@@ -171,7 +167,7 @@ abstract sealed class MessageType implements ValueType {
         }
 
         @Override
-        Object build(List<@Nullable List<@Nullable Object>> found) {
+        Object build(List<@Nullable List<Object>> found) {
             return Map.entry(key.gather(found.getFirst()), value.gather(found.getLast()));
         }
     }

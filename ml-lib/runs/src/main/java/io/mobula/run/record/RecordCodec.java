@@ -2,7 +2,6 @@ package io.mobula.run.record;
 
 import io.mobula.api.spi.Migration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -41,18 +40,14 @@ public final class RecordCodec {
      * @param type a stored record, or one variant of it
      */
     public static <T> T read(byte[] bytes, Class<T> type) {
-        return readIfKnown(bytes, type).orElseThrow(() -> notOf(type));
-    }
 
-    /** Like {@link #read}, but empty for a variant that only a later release knows. */
-    public static <T> Optional<T> readIfKnown(byte[] bytes, Class<T> type) {
         Kind kind = kindOf(type);
         var in = new WireReader(isCurrent(bytes) ? bytes : migrated(kind, bytes));
         in.skip(WireType.VARINT);
         if (in.varint() != kind.number) throw notOf(type);
         Object record = kind.schema.readFields(in);
-        if (record != null && !type.isInstance(record)) throw notOf(type);
-        return Optional.ofNullable(type.cast(record));
+        if (!type.isInstance(record)) throw notOf(type);
+        return type.cast(record);
     }
 
     /** The journal is migrated before anybody reads it. Saved values and users' files are never rewritten, so they get here. */

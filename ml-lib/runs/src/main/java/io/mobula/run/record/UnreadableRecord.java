@@ -1,10 +1,9 @@
 package io.mobula.run.record;
 
-/** The bytes of a record are damaged, or hold something that only a newer release knows. */
+/** The bytes of a record are damaged, or in an unknown format. */
 public final class UnreadableRecord extends IllegalStateException {
     /** @param why a sentence about the record that begins with "it" */
     public UnreadableRecord(String why) {
-        super("A record of a run cannot be read: " + why
-                + ". If a newer release of Mobula has written it, use that release");
+        super("A record of a run cannot be read: " + why);
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.lang.reflect.Method;
 import java.time.ZoneId;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** How one value is written after the tag of its field. For each type, bytes that are all zero mean its default. */
 sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueType.Replaced, MessageType {
@@ -13,8 +12,6 @@ sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueT
 
     void write(Object value, WireWriter out);
 
-    /** Null for a variant that this release does not know. */
-    @Nullable
     Object read(WireReader in);
 
     enum Scalar implements ValueType {
@@ -109,8 +106,8 @@ sealed interface ValueType permits ValueType.Scalar, ValueType.Constants, ValueT
         }
 
         @Override
-        public @Nullable Object read(WireReader in) {
-            return standIn.read(in) instanceof StandIn<?> stored ? stored.original() : null;
+        public Object read(WireReader in) {
+            return ((StandIn<?>) standIn.read(in)).original();
         }
     }
 }

@@ -16,8 +16,7 @@
  * <ul>
  *   <li>A number is never changed and never used again. The constants of an enum are numbered by their order, so new
  *       ones go last.
- *   <li>A reader skips a field that it does not know, and an item of a list whose variant it does not know. It refuses
- *       any other unknown variant or constant.
+ *   <li>A reader skips a field that it does not know. It refuses an unknown variant or constant.
  *   <li>A missing field is zero, false, empty or the first constant. So that value must mean "as before this field".
  * </ul>
  *

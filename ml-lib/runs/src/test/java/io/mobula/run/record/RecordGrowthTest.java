@@ -57,14 +57,7 @@ class RecordGrowthTest {
                 @Field(6) Duration limit,
                 @Field(7) Map<String, String> labels) {
             Job(Optional<Event> last, Level level) {
-                this(
-                        3,
-                        "a",
-                        List.of(new Event.Paused(), new Event.Began(0.5, "s")),
-                        last,
-                        level,
-                        Duration.ofDays(1),
-                        Map.of("k", "v"));
+                this(3, "a", List.of(new Event.Began(0.5, "s")), last, level, Duration.ofDays(1), Map.of("k", "v"));
             }
         }
     }
@@ -85,7 +78,7 @@ class RecordGrowthTest {
     record Nested(@Field(1) List<List<String>> rows) {}
 
     @Test
-    void anEarlierReaderSkipsNewFieldsAndNewItemsOfLists() {
+    void anEarlierReaderSkipsNewFields() {
         assertEquals(
                 new Earlier.Job("a", List.of(new Earlier.Event.Began("s")), Optional.empty(), Earlier.Level.LOW),
                 readAs(Earlier.Job.class, new Later.Job(Optional.empty(), Later.Level.LOW)));
@@ -111,7 +104,7 @@ class RecordGrowthTest {
     @Test
     void aValueThatAReaderCannotSkipIsRefused() {
         assertUnreadable(
-                "field last is of an unknown kind",
+                "unknown kind of Event",
                 Earlier.Job.class,
                 new Later.Job(Optional.of(new Later.Event.Paused()), Later.Level.LOW));
         assertUnreadable(

@@ -58,11 +58,6 @@ public record PathTemplate(List<Segment> segments) implements Comparable<PathTem
         return new PathTemplate(List.copyOf(segments));
     }
 
-    /** Whether {@link #parse} takes this path, and finds no parameter in it. */
-    static boolean isLiteral(String path) {
-        return path.chars().noneMatch(c -> "{}?#".indexOf(c) >= 0);
-    }
-
     private static IllegalArgumentException malformed(String path, String why) {
         return new IllegalArgumentException("The path " + path + " is malformed: " + why);
     }

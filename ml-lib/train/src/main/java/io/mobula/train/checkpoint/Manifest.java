@@ -97,7 +97,7 @@ record Manifest(
         String text = Files.readString(folder.resolve(FILE));
         int end = text.lastIndexOf("end ");
         if (end < 0 || !text.startsWith(TITLE + "\n"))
-            throw new IOException("its manifest is cut off or has another format version");
+            throw new IOException("its manifest is cut off or has an unknown format");
         String body = text.substring(0, end);
         String expected = "end " + checksum(body.getBytes(StandardCharsets.UTF_8)) + "\n";
         if (!text.substring(end).equals(expected)) throw new IOException("its manifest does not match its checksum");
@@ -121,7 +121,7 @@ record Manifest(
                 case "format" -> format = line.substring("format ".length());
                 case "part" ->
                     parts.add(new Part(Integer.parseInt(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
-                default -> {} // a field of a later release
+                default -> {} // an unknown field
             }
         }
         return new Manifest(run, step, metric, format, parts, metricOfRanks);

@@ -75,10 +75,10 @@ public final class Batches<T> implements Iterable<Batch<T>> {
         return new Batches<>(data, group, batchRows, position, end, counter);
     }
 
-    /** An epoch that an earlier release has begun ends in the order of that release. */
+    /** An epoch that has begun without mixing ends without it (ADR 101). */
     private RowOrder orderAt(DataPosition position) {
-        RowOrder earlier = data.order().unmixed();
-        return !position.unread().isEmpty() && position.order() == earlier.hash() ? earlier : data.order();
+        RowOrder unmixed = data.order().unmixed();
+        return !position.unread().isEmpty() && position.order() == unmixed.hash() ? unmixed : data.order();
     }
 
     /** Goes on through the following epochs, and ends before this one. Prefetching then spans epochs, too. */

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  * consecutive shards. So a block is about as large as a shard, and needs only one shard that the block before it did not.
  *
  * @param sizes the number of rows of each shard
- * @param mixesShards false in the data sets that releases up to {@code f9ca2fbd} have stored
+ * @param mixesShards whether a block has pieces of several shards
  */
 record RowOrder(
         List<Integer> sizes, OptionalLong seed, @AddedField boolean mixesShards) {
@@ -39,7 +39,7 @@ record RowOrder(
                 sizes.stream().filter(size -> size > 0).count() > 1);
     }
 
-    /** The order that releases up to {@code f9ca2fbd} had for the same seed. */
+    /** The order for the same seed in which each block is one shard. */
     RowOrder unmixed() {
         return new RowOrder(sizes, seed);
     }

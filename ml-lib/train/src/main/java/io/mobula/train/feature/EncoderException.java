@@ -33,7 +33,7 @@ public final class EncoderException extends CodedException implements RestartAdv
          * or set {@code mostFrequent(n)}.
          */
         ENCODER_CANNOT_FIT,
-        /** {@code encoder.json} is damaged, or a later release wrote it. Remedy: Save it again, or use that release. */
+        /** {@code encoder.json} is damaged, or has an unknown format. Remedy: Save it again. */
         ENCODER_FILE_INVALID
     }
 

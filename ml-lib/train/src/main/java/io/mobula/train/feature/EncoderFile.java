@@ -121,8 +121,6 @@ final class EncoderFile {
 
     private static EncoderException invalid(String source, String problem, Exception cause) {
         return new EncoderException(
-                Code.ENCODER_FILE_INVALID,
-                source + " is not a valid encoder: " + problem + ". Save it again, or use the release that wrote it",
-                cause);
+                Code.ENCODER_FILE_INVALID, source + " is not a valid encoder: " + problem + ". Save it again", cause);
     }
 }

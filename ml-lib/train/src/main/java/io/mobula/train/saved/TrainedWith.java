@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 
 /**
  * The fingerprints of the loops that have made the checkpoint or the result of a run, the newest last. There are several
- * after a start that has kept the work of another loop, and none for a run of an earlier release.
+ * after a start that has kept the work of another loop.
  *
  * @param newestFrom the {@linkplain TrainLog#progress progress} of the run when the newest loop started
- * @param files those of each loop; empty from release {@code bab90e384}
+ * @param files those of each loop; empty if they are not known
  */
 @StoredRecord(102)
 public record TrainedWith(

@@ -60,7 +60,7 @@ public record TriggerStore(RecordJournal journal) {
         return Streams.TRIGGER_DATA.of(trigger, "since");
     }
 
-    /** When a trigger got its present schedule. Empty if an early release has set it. */
+    /** When a trigger got its present schedule. Empty if that is not recorded. */
     public Optional<Long> scheduledSinceMillis(String trigger) {
         return journal.header(scheduleStart(trigger), ScheduleStart.class)
                 .value()

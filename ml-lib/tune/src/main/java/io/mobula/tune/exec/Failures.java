@@ -57,7 +57,7 @@ public final class Failures {
                 + " `give-up-after: never` in a step, or give_up_after=\"never\" in Python";
     }
 
-    /** In a sweep that release {@code bab90e384} has saved, the best trials may have failed only because they continued. A worse one must not win. */
+    /** The best trials may have failed only because they continued. A worse one must not win. */
     private static <C, M> void checkPromoted(SweepAccess access, String sweep, List<Result<C, M>> all) {
         if (all.stream().noneMatch(trial -> trial.status() == TrialStatus.STOPPED)) return;
         for (Result<C, M> trial : all)

@@ -177,7 +177,7 @@ public final class Options<C, M> implements Cloneable {
         return trials.isEmpty() && search instanceof Sampler.Source;
     }
 
-    /** Whether {@link Search#configs} has the configurations of all trials, in this and every later release. */
+    /** Whether {@link Search#configs} has the configurations of all trials. */
     public boolean configsFollowFromSeed() {
         boolean fixed = search instanceof Search.Random
                 || search instanceof Search.Grid

@@ -24,7 +24,7 @@ public final class SavedTrial<M> {
 
     /** The reports that are not yet loaded into {@link #reports}. */
     final Deque<SweepEntry.Report> unloaded = new ArrayDeque<>(0);
-    /** The numbers of the {@linkplain SweepHistory#work works} that have made its results. Empty if an earlier release has saved them. */
+    /** The numbers of the {@linkplain SweepHistory#work works} that have made its results. Empty if they are not known. */
     final List<Integer> ranWith = new ArrayList<>(1);
     /** The fingerprint of the configuration that has made its results. */
     Optional<StoredFingerprint> config = Optional.empty();

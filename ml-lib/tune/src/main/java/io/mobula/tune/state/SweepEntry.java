@@ -76,7 +76,7 @@ public sealed interface SweepEntry extends RunData.Item {
 
     /**
      * Follows a start afresh with other settings, and takes over some of the discarded trials. The trials between them
-     * start from the beginning. Only trials with a fingerprint are reused, so no cluster with earlier nodes gets this entry.
+     * start from the beginning. Only trials with a fingerprint are reused.
      *
      * @param earlier the number that each trial had before, by its new number
      */

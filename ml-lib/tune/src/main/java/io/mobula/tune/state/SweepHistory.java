@@ -131,7 +131,7 @@ public final class SweepHistory<C, M> {
         return parameters.getOrDefault(trial, List.of());
     }
 
-    /** The fingerprint of the last start's trainable; empty if only earlier releases have started the sweep. */
+    /** The fingerprint of the last start's trainable; empty if no start has recorded one. */
     public Optional<SavedWork> lastWork() {
         return works.isEmpty() ? Optional.empty() : Optional.of(work(works.size() - 1));
     }
@@ -214,7 +214,7 @@ public final class SweepHistory<C, M> {
 
     /** Says why the last start has given up, as the rest of a sentence about the sweep. */
     public Optional<String> whyGivenUp() {
-        // An earlier release does not remove the slot when it continues the sweep.
+        // A trial that has succeeded outweighs the slot.
         if (started.stream()
                 .anyMatch(trial -> trial.isFinished() && !trial.last.status().isFailure())) return Optional.empty();
         return data.get(GIVEN_UP, RunData.OneValue.class).map(slot -> (String) values.load(slot.value()));
@@ -287,7 +287,7 @@ public final class SweepHistory<C, M> {
     }
 
     private void addWork(StoredFingerprint fingerprint) {
-        // The trials of an earlier release count as made by the first trainable that continues them.
+        // Trials without a recorded trainable count as made by the first trainable that continues them.
         if (works.isEmpty()) for (SavedTrial<M> trial : started) if (trial.hasResults()) trial.ranWith.add(0);
         // Other code may ask for other parameters.
         if (works.isEmpty() || !works.getLast().equals(fingerprint))

@@ -8,7 +8,6 @@ import io.mobula.workflow.Out;
 import io.mobula.workflow.Wiring;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.file.body.InputCheck;
-import io.mobula.workflow.file.earlier.VariableFiles;
 import io.mobula.workflow.file.loaded.AttachedTrigger;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * It holds the text of the files, and each decider reads them again.
  *
  * @param main the name of the workflow's own file among {@code files}
- * @param shared see {@link #variables}; null if there are none, or if release {@code bab90e384} has stored the definition
+ * @param shared repeats the {@link VariableFiles}, or is null. It stays because the digests of steps may contain it
  */
 record FileDefinition(
         String main,
@@ -33,7 +32,7 @@ record FileDefinition(
         String exampleInput,
         @AddedField @Nullable Map<String, byte[]> shared)
         implements Workflow.Definition<Object, Object>, LoadedDefinition {
-    /** The form of release {@code bab90e384}. */
+
     FileDefinition(String main, Map<String, byte[]> files, Class<?> owner, String exampleInput) {
         this(main, files, owner, exampleInput, null);
     }
@@ -50,7 +49,7 @@ record FileDefinition(
 
     @Override
     public Map<String, byte[]> variables() {
-        return shared != null ? shared : VariableFiles.read(files);
+        return VariableFiles.read(files);
     }
 
     @Override

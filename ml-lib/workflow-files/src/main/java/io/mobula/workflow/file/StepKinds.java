@@ -128,7 +128,7 @@ record StepKinds(SequencedMap<String, Entry> byKey) {
         return OWN_WITH_RUN.stream().anyMatch(own -> own.getClass() == kind.getClass());
     }
 
-    /** Mobula's own kinds have none, so that their runs continue with a later release. */
+    /** Mobula's own kinds have none, so that their runs continue after an upgrade. */
     static long codeHash(StepKind kind) {
         if (isOwn(kind) || kind.getClass().getPackageName().equals("io.mobula.s3")) return 0;
         try {

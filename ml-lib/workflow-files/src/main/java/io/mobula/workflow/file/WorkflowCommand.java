@@ -1,6 +1,6 @@
 package io.mobula.workflow.file;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.run.cli.ActionCommand;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.file.cli.WorkflowActions;
@@ -9,7 +9,6 @@ import io.mobula.workflow.file.loaded.LoadedFile;
 import io.mobula.workflow.file.spi.FileExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,33 +17,13 @@ import java.util.Optional;
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag") // Javadoc knows the tag
-public final class WorkflowCommand implements CommandProvider {
-    @Override
-    public String name() {
-        return "workflow";
+public final class WorkflowCommand extends ActionCommand {
+    public WorkflowCommand() {
+        super("workflow", "Check and run workflow files, and show the versions of workflows.");
     }
 
     @Override
-    public String summary() {
-        return "Check and run workflow files, and show the versions of workflows.";
-    }
-
-    @Override
-    public List<String> usage() {
-        return actions().usage();
-    }
-
-    @Override
-    public Optional<String> help(HelpRequest request) {
-        return actions().help(request);
-    }
-
-    @Override
-    public int run(List<String> arguments, Terminal terminal) {
-        return actions().run(arguments, terminal);
-    }
-
-    private Actions<?> actions() {
+    protected Actions<?> actions() {
         return Actions.of(this, WorkflowActions.class, WorkflowCommand::actionsOn);
     }
 

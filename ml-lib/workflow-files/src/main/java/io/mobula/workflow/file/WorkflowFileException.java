@@ -15,7 +15,7 @@ public final class WorkflowFileException extends IllegalArgumentException {
     /** One mistake. Lines and columns count from 1. */
     public record Problem(String file, int line, int column, String message) implements Serializable {}
 
-    /** Null in an exception that an earlier release has stored. */
+    /** Null in a stored exception that lacks them (ADR 101). */
     private final Problem @Nullable [] problems;
 
     WorkflowFileException(String message, List<Problem> problems, @Nullable Throwable cause) {

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,10 +77,7 @@ class ContinuedRunsTest extends FileTests {
 
     private Printed run(int exitCode, String... options) {
         try (Mobula mobula = connect()) {
-            Printed printed = command(
-                    () -> mobula,
-                    Stream.concat(Stream.of("run", file, "--local"), Stream.of(options))
-                            .toArray());
+            Printed printed = runOrRetry(() -> mobula, file, options);
             assertEquals(exitCode, printed.exitCode(), printed.err());
             return printed;
         }
@@ -118,10 +114,10 @@ class ContinuedRunsTest extends FileTests {
         run(1);
         write("w.yaml", text.formatted(20));
         String kept = "Step a has changed, and keeps the result of its earlier version";
-        assertContains(kept, run(0, "--retry", "job-1").err());
+        assertContains(kept, run(0, "retry", "job-1").err());
         assertContains(kept, runs("show", "job-1"));
         assertContains("the retry keeps its old result", runs("logs", "job-1"));
-        assertFalse(run(0, "--retry", "job-1", "--from", "a").err().contains(kept));
+        assertFalse(run(0, "retry", "job-1", "--from", "a").err().contains(kept));
     }
 
     @Test
@@ -136,10 +132,10 @@ class ContinuedRunsTest extends FileTests {
         write("w.yaml", text.formatted(10));
         run(1);
         write("w.yaml", text.formatted(20));
-        String advice = run(0, "--retry", "job-1").err();
+        String advice = run(0, "retry", "job-1").err();
         assertContains("Step m/a has changed", advice);
         assertContains("retry with --from m.", advice);
-        assertFalse(run(0, "--retry", "job-1", "--from", "m").err().contains("has changed, and keeps"));
+        assertFalse(run(0, "retry", "job-1", "--from", "m").err().contains("has changed, and keeps"));
     }
 
     @Test
@@ -147,7 +143,7 @@ class ContinuedRunsTest extends FileTests {
         interruptRun();
         String command = "`mobula runs retry job-1 --file PATH/TO/w.yaml --unless-ended --local`";
         assertContains(command, runs());
-        assertRefused("has not ended", () -> run(2, "--retry", "job-1"));
+        assertRefused("has not ended", () -> run(2, "retry", "job-1", "--from", "main/lock"));
         assertRefused(command, () -> runs("upgrade", "job-1"));
         assertRefused("no signal 'aprove'. Its file waits for approve", () -> runs("signal", "job-1", "aprove", "1"));
         assertFalse(runs("show", "job-1").contains("a signal is stored"));
@@ -196,7 +192,7 @@ class ContinuedRunsTest extends FileTests {
         assertContains("Nothing has run: run job-1 had already failed at", old);
         assertContains("with another version of the file", old);
         assertFalse(old.contains("a started"), old);
-        assertEquals("fixed", run(0, "--retry", "job-1").out().strip());
+        assertEquals("fixed", run(0, "retry", "job-1").out().strip());
         assertContains("has replaced the code", runs("show", "job-1"));
         assertFalse(run(0, "--key", "k").err().contains("another version"));
 
@@ -204,8 +200,8 @@ class ContinuedRunsTest extends FileTests {
         Printed repeated = run(1, "--key", "k");
         assertEquals("", repeated.out().strip());
         assertContains("with another version of the file", repeated.err());
-        assertRefused("`--from STEP`", () -> run(2, "--retry", "job-1"));
-        assertEquals("again", run(0, "--retry", "job-1", "--from", "a").out().strip());
+        assertRefused("`--from STEP`", () -> run(2, "retry", "job-1"));
+        assertEquals("again", run(0, "retry", "job-1", "--from", "a").out().strip());
     }
 
     @Test
@@ -238,18 +234,6 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @Test
-    void aRetryTakesOnlyTheInputThatItsRunHas() {
-        write("w.yaml", "{name: job, inputs: {day: text}, steps: {a: {value: '${{ input.day }}'}}}");
-        String monday = "{\"day\": \"monday\"}";
-        run(0, monday);
-        assertContains(
-                "monday", run(0, monday, "--retry", "job-1", "--from", "a").out());
-        assertRefused(
-                "Run job-1 keeps its input, and this one differs",
-                () -> run(2, monday.replace("mon", "sun"), "--retry", "job-1", "--from", "a"));
-    }
-
-    @Test
     void anUpgradeSaysWhetherTheCodeIsNewAndItsRefusalNamesCommands() throws Exception {
         try (Mobula mobula = connect()) {
             startAndWait(mobula);
@@ -266,7 +250,7 @@ class ContinuedRunsTest extends FileTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"--retry job-1, v1", "--retry job-1 --keep main/lock, v1", "--retry job-1 --from main/lock, v2"})
+    @CsvSource({"retry job-1, v1", "retry job-1 --keep main/lock, v1", "retry job-1 --from main/lock, v2"})
     void aChangedFinishedStepStopsTheRunWithItsChoices(String choice, String version) throws Exception {
         interruptRun();
         write("w.yaml", WAITING.replace("v1", "v2"));
@@ -284,11 +268,8 @@ class ContinuedRunsTest extends FileTests {
         "--kye b, Unknown argument: '--kye'",
         "{} --kye b, Unknown argument: '--kye'",
         "day=1, with one like '{",
-        "--retry job-9, has no run 'job-9'",
-        "--retry job-1 --key k, keeps its input",
-        "--retry a --from b --keep b, either",
-        "--keep a, belongs to `mobula runs retry`",
-        "--retry x --only a, keeps its slice",
+        "retry job-9, has no run 'job-9'",
+        "retry a --from b --keep b, either",
         "{\"day\":\"monday\"} --from nowhere, cannot begin"
     })
     void wrongArgumentsAreNamed(String line, String expected) {

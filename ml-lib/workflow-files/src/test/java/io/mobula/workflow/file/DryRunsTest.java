@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,10 +64,7 @@ class DryRunsTest extends FileTests {
 
     private Printed run(String file, String... options) {
         write("log", "");
-        return command(
-                () -> mobula,
-                Stream.concat(Stream.of("run", write("w.yaml", withLog(file)), "--local"), Stream.of(options))
-                        .toArray());
+        return runOrRetry(() -> mobula, write("w.yaml", withLog(file)), options);
     }
 
     private String runs(String... arguments) {
@@ -109,8 +105,8 @@ class DryRunsTest extends FileTests {
                   side: keep its result
                   fit: run: it has failed; its code, files, settings or variables have changed
                   mail: run if it is reached
-                """, () -> run(edited, "--retry", "job-1", "--dry-run").out());
-        assertEquals(0, run(edited, "--retry", "job-1").exitCode());
+                """, () -> run(edited, "retry", "job-1", "--dry-run").out());
+        assertEquals(0, run(edited, "retry", "job-1").exitCode());
         assertEquals(List.of("fit", "mail"), log());
     }
 
@@ -128,7 +124,7 @@ class DryRunsTest extends FileTests {
         assertAnswer(
                 "A replay of run job-1 would:\n" + steps,
                 () -> runs("retry", "job-1", "--from", "load", "--new-run", "--dry-run"));
-        run(FIXED, "--retry", "job-1", "--from", "load");
+        run(FIXED, "retry", "job-1", "--from", "load");
         assertEquals(List.of("fit", "load", "mail"), log());
     }
 
@@ -139,8 +135,8 @@ class DryRunsTest extends FileTests {
         String other = file.replace("steps.load }}", "run.id }}");
         assertContains(
                 "would stop with STEP_CODE_CHANGED",
-                run(other, "--retry", "job-1", "--dry-run").out());
-        assertEquals(1, run(other, "--retry", "job-1").exitCode());
+                run(other, "retry", "job-1", "--dry-run").out());
+        assertEquals(1, run(other, "retry", "job-1").exitCode());
         assertEquals(List.of(), log());
     }
 
@@ -210,7 +206,7 @@ class DryRunsTest extends FileTests {
                 A retry of run job-1 would:
                   each[0]/one: run: it has failed
                   each[1], each[2]: run if it is reached
-                """, () -> run(serial, "--retry", "job-1", "--dry-run").out());
+                """, () -> run(serial, "retry", "job-1", "--dry-run").out());
     }
 
     @Test

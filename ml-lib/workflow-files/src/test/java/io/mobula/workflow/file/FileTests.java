@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.CommandProvider;
+import io.mobula.workflow.RunsCommand;
 import io.mobula.workflow.Workflow;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,6 +67,16 @@ abstract class FileTests {
         if (arguments[0].equals("apply")) return command(new FolderCommand.Apply(), session, rest);
         if (arguments[0].equals("plan")) return command(new FolderCommand.Plan(), session, rest);
         return command(new WorkflowCommand(), session, arguments);
+    }
+
+    /** {@code workflow run} for a file, or {@code runs retry --file} if the arguments begin with {@code retry}. */
+    static Printed runOrRetry(Supplier<Mobula> session, Path file, String... arguments) {
+        boolean isRetry = arguments.length > 0 && arguments[0].equals("retry");
+        var words = new ArrayList<Object>(List.of(arguments));
+        if (isRetry) words.addAll(List.of("--file", file));
+        else words.addAll(0, List.of("run", file));
+        words.add("--local");
+        return command(isRetry ? new RunsCommand() : new WorkflowCommand(), session, words.toArray());
     }
 
     static Printed command(CommandProvider command, Supplier<Mobula> session, Object... arguments) {

@@ -253,7 +253,7 @@ class NamedFilesTest extends FileTests {
         write("gate.txt", "");
         assertContains(
                 "rate.txt has changed, and the retry keeps the old result",
-                command(() -> mobula, "run", file, "--retry", "w-1").err());
+                runOrRetry(() -> mobula, file, "retry", "w-1").err());
     }
 
     private Printed cached(String body) {

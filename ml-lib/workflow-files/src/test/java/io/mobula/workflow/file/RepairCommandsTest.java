@@ -230,7 +230,7 @@ class RepairCommandsTest extends FileTests {
                 + help(new RunsCommand(), "retry")
                 + help(new WorkflowCommand(), "run")
                 + help(new AssetsCommand(), "refresh");
-        for (String hidden : List.of("--retry", "--dry-run")) assertFalse(help.contains(hidden), hidden);
+        assertFalse(help.contains("--dry-run"));
     }
 
     private static String help(CommandProvider command, String action) {

@@ -66,18 +66,17 @@ class SharedVariablesTest extends FolderTests {
     }
 
     @Test
-    void aDefinitionHasItsVariablesInAFieldOrAmongTheFilesOfAnEarlierRelease() {
+    void aDefinitionHasItsVariablesAmongItsFiles() {
         byte[] text = reading("size").getBytes(UTF_8);
         byte[] value = {'7'};
         var released = new FileDefinition(
                 "w.yaml", new TreeMap<>(Map.of("w.yaml", text, "\0vars.size", value)), getClass(), "null");
-        var onlyField = new FileDefinition("w.yaml", Map.of("w.yaml", text), getClass(), "null", Map.of("size", value));
-        for (FileDefinition definition : List.of(released, onlyField))
-            assertEquals(
-                    "7",
-                    Data.text(Workflows.on(mobula)
-                            .start(Workflow.define("size", Object.class, definition), "")
-                            .result()));
+
+        assertEquals(
+                "7",
+                Data.text(Workflows.on(mobula)
+                        .start(Workflow.define("size", Object.class, released), "")
+                        .result()));
 
         var today = FileDefinition.of(
                 "w.yaml", FileSet.stored(Map.of("w.yaml", text), Map.of("size", value)), getClass(), "null");
@@ -182,9 +181,7 @@ class SharedVariablesTest extends FolderTests {
         String refusal = "Add --env with one of: dev, prod";
         assertContains(refusal, run(2, "apply p"));
         assertContains(
-                refusal,
-                command(() -> mobula, "run", file.toString(), "--retry", "bucket-1")
-                        .err());
+                refusal, runOrRetry(() -> mobula, file, "retry", "bucket-1").err());
     }
 
     @Test

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,10 +61,7 @@ class RepeatedSweepStepTest extends FileTests {
                   show: {python: 'model:show', with: {model: '${{ steps.s.checkpoint }}'}}
                 result: ${{ steps.show }}
                 """.formatted(choices, keys));
-        return command(
-                () -> mobula,
-                Stream.concat(Stream.of("run", file), Stream.of(("--local " + options).split(" ", 0)))
-                        .toArray());
+        return runOrRetry(() -> mobula, file, options.isEmpty() ? new String[0] : options.split(" ", 0));
     }
 
     private void assertRan(Printed printed, String best, String... trials) throws IOException {
@@ -76,7 +72,7 @@ class RepeatedSweepStepTest extends FileTests {
 
     @Test
     void theChoiceOfTheFileRepeatsOnlyTheAffectedTrials() throws IOException {
-        String retry = "--retry job-1 --from s";
+        String retry = "retry job-1 --from s";
         assertRan(run("64, 96", REPEAT, ""), "96", "64", "96");
         assertContains(
                 "Sweep s would discard 1 of 2 saved trials",
@@ -88,7 +84,7 @@ class RepeatedSweepStepTest extends FileTests {
 
         assertRan(run("16, 96", REPEAT, retry + " --if-changed stop"), "96", "16", "96");
         // The step before may have written data that the trials find by themselves.
-        assertRan(run("16, 96", REPEAT, "--retry job-1 --from load"), "96", "16", "96");
+        assertRan(run("16, 96", REPEAT, "retry job-1 --from load"), "96", "16", "96");
 
         Workflows.on(mobula).find("job-1").orElseThrow().delete();
         assertEquals(List.of(), Workflows.on(mobula).list());
@@ -96,7 +92,7 @@ class RepeatedSweepStepTest extends FileTests {
 
     @Test
     void theChoiceOfTheCommandHoldsForOneRetry() throws IOException {
-        String retry = "--retry job-1 --from s";
+        String retry = "retry job-1 --from s";
         assertRan(run("64, 96", "", ""), "96", "64", "96");
         assertContains(
                 "--from starts a new sweep. To keep the unaffected trials of sweep.s-1, retry with `--from s --if-changed repeat`",
@@ -107,13 +103,13 @@ class RepeatedSweepStepTest extends FileTests {
         assertRan(run("32, 96", "", retry + " --if-changed repeat"), "96", "32");
         assertRan(run("32, 96, 99", "", retry + " --if-changed keep"), "99", "99");
 
-        assertThrows(RuntimeException.class, () -> run("32, 96", "", "--retry job-1 --from typo --if-changed repeat"));
+        assertThrows(RuntimeException.class, () -> run("32, 96", "", "retry job-1 --from typo --if-changed repeat"));
         assertRan(run("32, 96", "", retry), "96", "32", "96");
     }
 
     @Test
     void aRetryRunsOnlyTheFailedTrialsAgain() throws IOException {
-        String retry = "--retry job-1 --from s";
+        String retry = "retry job-1 --from s";
         assertRan(run("0, 64", "", ""), "64", "0", "64");
         assertContains(
                 "It would keep 1 finished trials, and run up to 1",
@@ -127,16 +123,16 @@ class RepeatedSweepStepTest extends FileTests {
     void aSweepThatHasGivenUpRunsAllTrialsInARetryWithoutTheRule() throws IOException {
         Printed failed = run("-1, -2, -3, 64", ", concurrency: 1, give-up-after: 2", "");
         assertContains("its first 2 trials failed alike: FileNotFoundError", failed.err());
-        assertRan(run("-1, -2, -3, 64", ", give-up-after: never", "--retry job-1"), "64", "-1", "-2", "-3", "64");
+        assertRan(run("-1, -2, -3, 64", ", give-up-after: never", "retry job-1"), "64", "-1", "-2", "-3", "64");
         assertContains(
                 "give-up-after must be 1 or more, or the word never",
                 run("1", ", give-up-after: 0", "").err());
     }
 
     @Test
-    void theOptionNeedsARetryAndAChoice() {
-        assertContains("--if-changed belongs to", refusal("--if-changed repeat"));
-        assertContains("takes stop, keep or repeat", refusal("--retry job-1 --if-changed x"));
+    void theOptionNeedsAChoice() {
+
+        assertContains("takes stop, keep or repeat", refusal("retry job-1 --if-changed x"));
     }
 
     private String refusal(String options) {

@@ -35,8 +35,7 @@ public final class Index {
     public static Index read(StoreKeys store, String id) throws IOException {
         if (id.equals(EMPTY_ID)) return new Index(store, List.of());
         var text = new String(Blobs.indexes(store).read(id, title(id), InputStream::readAllBytes), UTF_8);
-        if (!text.startsWith(FORMAT))
-            throw new IOException(title(id) + " has an unknown format. Use the release of Mobula that has written it");
+        if (!text.startsWith(FORMAT)) throw new IOException(title(id) + " has an unknown format");
         return new Index(store, text.lines().skip(1).map(Page::ofLine).toList());
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * The hashes that occur anywhere in some bytes. Versions, pins, runs and caches all have the ids of their snapshots as
- * plain text, so a search without their formats also finds the records of other releases. It may find too many.
+ * plain text, so a search need not know their formats. It may find too many.
  */
 final class NamedHashes {
     private static final int HASH_DIGITS = 64;

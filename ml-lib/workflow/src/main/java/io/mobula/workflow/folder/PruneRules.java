@@ -61,7 +61,7 @@ record PruneRules(Instant limit) {
     /**
      * Whether an entry of the shared cache may be deleted: it was written, and has expired, before the limit.
      *
-     * @param entry empty if it cannot be read. It then stays, because a later release may have written it
+     * @param entry empty if it cannot be read. It then stays
      */
     boolean hasExpired(StoredKey cached, Optional<SharedCache.Entry> entry) {
         return isOld(cached)

@@ -168,7 +168,7 @@ public final class GraphExecution {
     /** The node fails with a producer of its inputs, unless its join rule allows failures. */
     private void awaitProducers(NodeProgress progress, String path) {
         List<String> producers = graph.producers().getOrDefault(progress.node.id(), List.of());
-        // An earlier release has started such a step at once.
+        // A step that has begun continues (ADR 101).
         if (producers.isEmpty() || LocalSteps.hasBegunSinceRetry(progress.scope, path)) return;
         var failures = new ArrayList<StepFailure>();
         for (String id : producers) {

@@ -81,7 +81,7 @@ final class NodeProgress {
                 && seen.entrySet().stream()
                         .allMatch(end ->
                                 !end.getValue().isSkipped() || node.ofCases().contains(end.getKey()))
-                && !LocalSteps.wasSkipped(scope, path()); // by an earlier release
+                && !LocalSteps.wasSkipped(scope, path()); // a recorded skip stays (ADR 101)
     }
 
     /** Whether this is a dependency that the rule has not waited for. */

@@ -10,9 +10,8 @@ import java.util.function.Function;
 
 /**
  * The parts of a {@link Command#environment}. {@code Command} is a public record, so a further component would break the
- * record patterns of programs. It keeps its options under names that no variable can have (ADR 101). A release that
- * lacks an option therefore refuses the command, and does not ignore the option. An option that is not given has no
- * entry, so the hashes of earlier commands stay the same.
+ * record patterns of programs. It keeps its options under names that no variable can have (ADR 101). An option that
+ * is not given has no entry, so it does not change the command's hash.
  *
  * @param variables the environment without the options
  */

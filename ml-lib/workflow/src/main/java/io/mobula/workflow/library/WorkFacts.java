@@ -1,6 +1,7 @@
 package io.mobula.workflow.library;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.log.StoredFingerprint.Fact;
@@ -9,7 +10,6 @@ import io.mobula.run.reads.SavedWork;
 import io.mobula.run.reads.WorkFiles;
 import io.mobula.run.reads.WorkTexts;
 import io.mobula.run.reads.WorkWatch;
-import io.mobula.workflow.library.earlier.PathFacts;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +30,8 @@ public final class WorkFacts {
      * @param paths those in its values, and those that its code names
      */
     record Source(RunStorage storage, StoredFingerprint earlierFiles, Map<String, String> labels, List<Path> paths) {}
+
+    private static final String PATH = "the path ";
 
     private final SavedWork work;
     private final Source source;
@@ -70,7 +72,9 @@ public final class WorkFacts {
         StoredFingerprint aligned = work.facts();
         for (Fact fact : before.facts()) if (isOfEarlierForm(fact)) aligned = aligned.with(fact);
         WorkFiles files = work.files()
-                .ignoring(PathFacts.of(before).outputs(source.paths, endMillis))
+                .ignoring(savedPaths(before)
+                        .map(saved -> saved.outputs(source.paths, endMillis))
+                        .orElse(List.of()))
                 .after(lastStart.get().files(), aligned.equals(before), new ReadCheck(source.storage), endMillis);
         return new WorkFacts(new SavedWork(aligned, files), source, endMillis);
     }
@@ -84,14 +88,22 @@ public final class WorkFacts {
 
     /** Phrases such as {@code the captured value 'data' has changed}; empty for the same work. Call {@link #after} first. */
     public List<String> differencesFrom(SavedWork earlier) {
-        StoredFingerprint facts = earlier.facts().only(fact -> !PathFacts.isOne(fact));
+        StoredFingerprint facts = earlier.facts().only(fact -> !fact.name().startsWith(PATH));
         var phrases = new ArrayList<>(labelled(work.facts()).differencesFrom(labelled(facts)));
         phrases.addAll(earlier.files().changes(new ReadCheck(source.storage), work.files()));
         List<Path> counted = source.paths.stream()
                 .filter(path -> !work.files().ignores(path.toString()))
                 .toList();
-        phrases.addAll(PathFacts.of(earlier.facts()).changes(counted, source.storage));
+        savedPaths(earlier.facts()).ifPresent(saved -> phrases.addAll(saved.changes(counted, source.storage)));
         return phrases;
+    }
+
+    /** Present if the fingerprint has facts about paths, which only the migration understands. */
+    static Optional<Migration.SavedPaths> savedPaths(StoredFingerprint saved) {
+        Map<String, String> texts = saved.facts().stream()
+                .filter(fact -> fact.name().startsWith(PATH))
+                .collect(Collectors.toMap(fact -> fact.name().substring(PATH.length()), Fact::text));
+        return texts.isEmpty() ? Optional.empty() : Optional.of(Migration.get().pathsOf(texts));
     }
 
     private static Set<String> names(StoredFingerprint fingerprint) {

@@ -48,10 +48,6 @@ public record OtherRunRecipe(
         List<String> ends,
         @AddedField Optional<String> step)
         implements Recipe {
-    /** The stored form without a step. */
-    public OtherRunRecipe(String workflow, Expression scheduled, Expression ownTime, FileZone zone, List<String> ends) {
-        this(workflow, scheduled, ownTime, zone, ends, Optional.empty());
-    }
 
     /** The id of the run keeps the cache of a block from answering with the look-up of another run. */
     @Override

@@ -5,7 +5,6 @@ import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ShutdownTask;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Console;
-import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.Values;
@@ -51,14 +50,14 @@ record FileRun(
         boolean detaches) {
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /** Returns the exit code. */
+    /** Starts a run, and returns the exit code. */
     int execute() {
         try (var _ = new HiddenStepOutput()) {
-            return request.id().map(this::takeUp).orElseGet(this::start);
+            return start();
         }
     }
 
-    /** Like {@link #execute}, but a retry without further choices also continues a run that was interrupted. */
+    /** Returns the exit code. A retry without further choices also continues a run that was interrupted. */
     int retryOrContinue() {
         String id = request.id().orElseThrow();
         boolean isPlain = request.from().isEmpty()
@@ -157,16 +156,6 @@ record FileRun(
                             .formatted(id, request.key().orElseThrow(), Data.text(stored.atZone(time.getZone())))));
     }
 
-    /** Otherwise a result of the earlier input would be printed as that of this one. */
-    private void checkSameInput(String id) {
-        RunCommand.Start start = client().store().commands(id).start();
-        Object stored = values().load(start.input());
-        if (start.isJson()) stored = Data.parse((String) Objects.requireNonNull(stored), "The input", _ -> {});
-        if (!Objects.equals(stored, input()))
-            throw new IllegalArgumentException(
-                    "Run " + id + " keeps its input, and this one differs. Start a new run for another input");
-    }
-
     private int takeUp(String id) {
         Workflows workflows = workflows();
         RunSummary before = summary(id);
@@ -178,7 +167,7 @@ record FileRun(
                 && before.state() == RunSummary.State.SUCCEEDED
                 && request.from().isEmpty())
             throw new IllegalArgumentException("Run " + id + " has succeeded. Add `--from STEP` to run a step again");
-        if (request.input().isPresent()) checkSameInput(id);
+
         return rejoin(before, workflow -> {
             Run<Object> run = workflows.find(workflow, id).orElseThrow();
             if (request.retried().isEmpty()) return run;

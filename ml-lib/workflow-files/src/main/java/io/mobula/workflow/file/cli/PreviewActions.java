@@ -117,10 +117,8 @@ public record PreviewActions(Console console, WorkflowActions files, Predicate<S
                 .values("--up-to", upTo)
                 .values("--only", only)
                 .flag("--missing-assets", missing);
-        Optional<String> none = Optional.empty();
-        var start = new RunRequest(
-                input, key, time, none, none, SliceOptions.of(upTo, from, only, missing), none, Optional.empty());
-        var refresh = new RefreshOptions(start.from(), to, partitions, none, input);
+        var start = RunRequest.toStart(input, key, time, SliceOptions.of(upTo, from, only, missing));
+        var refresh = new RefreshOptions(start.from(), to, partitions, Optional.empty(), input);
         var answers = new PreviewAnswers(console.orLocal(), given, start, refresh, isForced, isNewRun);
         // A session gets the jars of a YAML file only if it opens after that file was read.
         boolean isYaml = name.matches(".*\\.ya?ml") && Files.isRegularFile(Path.of(name));

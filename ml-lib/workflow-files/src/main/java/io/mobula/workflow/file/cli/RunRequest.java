@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The arguments that choose the run of a file: a new one, or one that exists.
  *
- * @param input JSON text. A retry takes only the input that its run has
+ * @param input JSON text, for a new run
  * @param continued the id of a run that continues unless it has ended
  * @param retried the id of an ended run that is retried
  * @param slice the slice of a new run; for a retry, the step to run again
@@ -23,18 +23,10 @@ record RunRequest(
         StoredSlice slice,
         Optional<String> kept,
         Optional<IfChanged> ifChanged) {
-    RunRequest {
-        if (!slice.from().isEmpty() && kept.isPresent())
-            throw new IllegalArgumentException("A retry takes either --from or --keep");
-        if (retried.isEmpty() && kept.isPresent())
-            throw new IllegalArgumentException("--keep belongs to `mobula runs retry`");
-        if (retried.isEmpty() && ifChanged.isPresent())
-            throw new IllegalArgumentException("--if-changed belongs to `mobula runs retry`");
-        List<String> again = slice.from().stream().limit(1).toList();
-        if (retried.isPresent() && !slice.equals(new StoredSlice(List.of(), again, List.of(), false)))
-            throw new IllegalArgumentException("A run keeps its slice, so a retry takes one --from");
-        if (retried.isPresent() && (key.isPresent() || scheduledFor.isPresent()))
-            throw new IllegalArgumentException("A run keeps its input, key and time. Leave them out of a retry");
+    static RunRequest toStart(
+            Optional<String> input, Optional<String> key, Optional<String> scheduledFor, StoredSlice slice) {
+        Optional<String> none = Optional.empty();
+        return new RunRequest(input, key, scheduledFor, none, none, slice, none, Optional.empty());
     }
 
     static RunRequest toContinue(String id) {

@@ -98,8 +98,7 @@ record VersionReports(Console console, Mobula mobula, String name, WorkflowVersi
 
     private IllegalArgumentException noVersion() {
         var _ = registered().require(name);
-        return new IllegalArgumentException("Workflow " + name
-                + " has no version, because an earlier release has registered it. Register it again");
+        return new IllegalArgumentException("Workflow " + name + " has no version. Register it again");
     }
 
     private RegisteredWorkflows registered() {

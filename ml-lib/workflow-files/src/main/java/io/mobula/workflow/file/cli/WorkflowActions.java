@@ -3,13 +3,11 @@ package io.mobula.workflow.file.cli;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
-import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.cli.FileRetry;
 import io.mobula.workflow.cli.SliceOptions;
 import io.mobula.workflow.file.WorkflowFileException;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.file.loaded.LoadedFile;
-import io.mobula.workflow.library.ChosenChange;
 import io.mobula.yaml.Mistake;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,35 +112,25 @@ public record WorkflowActions(Console console, WorkflowActions.Reader reader, Fu
                             paramLabel = "TIME",
                             description = "The value of run.scheduled. Default: now.")
                     Optional<String> scheduledFor,
-            @Option(names = "--retry", paramLabel = "RUN", hidden = true) Optional<String> retried,
             @Option(names = "--up-to", paramLabel = "ASSET", description = SliceOptions.UP_TO) @Nullable
                     List<String> upTo,
             @Option(names = "--from", paramLabel = "STEP", description = SliceOptions.FROM) @Nullable List<String> from,
             @Option(names = "--only", paramLabel = "ASSET", description = SliceOptions.ONLY) @Nullable
                     List<String> only,
             @Option(names = "--missing-assets", description = SliceOptions.MISSING) boolean missing,
-            @Option(names = "--keep", paramLabel = "STEP", hidden = true) Optional<String> kept,
-            @Option(names = "--if-changed", paramLabel = "CHOICE", hidden = true) Optional<String> ifChanged,
             @Option(names = "--env", paramLabel = "NAME", description = ENVIRONMENT) Optional<String> environment,
             @Option(names = "--local", description = "Run in this process, also if a cluster runs.") boolean local,
             @Option(names = "--detach", description = "Print the id of the run, and do not wait for its end.")
                     boolean detach,
             @Option(names = "--show-secrets", description = "Do not mask secrets in the result.") boolean showsSecrets,
             @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
-        var request = new RunRequest(
-                input.map(WorkflowActions::inputText),
-                key,
-                scheduledFor,
-                Optional.empty(),
-                retried,
-                SliceOptions.of(upTo, from, only, missing),
-                kept,
-                ifChanged.map(ChosenChange::parse));
+        var request = RunRequest.toStart(
+                input.map(WorkflowActions::inputText), key, scheduledFor, SliceOptions.of(upTo, from, only, missing));
         var printer = new ResultPrinter(console.terminal(), showsSecrets);
         Console place = place(new Console(console.terminal(), local), detach);
         return withFile(path, environment, file -> {
             var run = new FileRun(place, file, environment, request, printer, detach);
-            if (isDryRun) return place.printDryRun(request.ifChanged().map(IfChanged::name), run::execute);
+            if (isDryRun) return place.printDryRun(Optional.empty(), run::execute);
             return run.execute();
         });
     }

@@ -37,7 +37,7 @@ public final class Problems {
         this.isOnDisk = isOnDisk;
     }
 
-    /** Adds a mistake that earlier releases have accepted. A stored file may have it, so that its runs continue. */
+    /** Adds a mistake that a stored file may have, so that its runs continue. */
     public void addUnlessStored(Mistake mistake) {
         if (isOnDisk) add(mistake);
     }

@@ -48,12 +48,7 @@ public record SweepRecipe(String step, @Nullable Code code, SweepSettings settin
             String target,
             Map<String, Expression> arguments,
             Map<String, String> secrets,
-            @AddedField boolean reusesProcesses) {
-        public Code(
-                PythonProject project, String target, Map<String, Expression> arguments, Map<String, String> secrets) {
-            this(project, target, arguments, secrets, false);
-        }
-    }
+            @AddedField boolean reusesProcesses) {}
 
     @Override
     public List<Expression> expressions() {

@@ -38,16 +38,6 @@ public record SweepSettings(
 
     public record Limits(Optional<Duration> budget, Optional<Duration> trialTimeout) {}
 
-    public SweepSettings(
-            SequencedMap<String, Domain<?>> space,
-            Objective objective,
-            Search search,
-            Scheduler scheduler,
-            Resources resources,
-            Limits limits) {
-        this(space, objective, search, scheduler, resources, limits, false);
-    }
-
     public Tuner<Map<String, Object>, Map<String, Object>> tuner() {
         var over = Tuner.over(space.isEmpty() ? SearchSpace.open() : SearchSpace.named(space));
         var tuner = (objective.maximizes ? over.maximize(objective.metric) : over.minimize(objective.metric))

@@ -1,19 +1,20 @@
-package io.mobula.workflow.library.earlier;
+package io.mobula.migration;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.run.log.StoredFingerprint;
-import io.mobula.run.log.StoredFingerprint.Fact;
-import io.mobula.run.log.ValueText;
-import io.mobula.run.reads.PathTexts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,30 +23,15 @@ import java.util.stream.Stream;
  *
  * @param texts by the hashes of the paths
  */
-public record PathFacts(Map<String, String> texts) {
+record PathFacts(Map<String, String> texts) implements Migration.SavedPaths {
 
-    private static final String PATH = "the path ";
     private static final String NO_INPUT = "no input";
     private static final int MAX_ENTRIES = 20_000;
     private static final int MAX_HASHED_FILES = 200;
 
     private record Entry(Path file, String name, long sizeBytes, long changedMillis) {}
 
-    public static PathFacts of(StoredFingerprint saved) {
-        return new PathFacts(saved.facts().stream()
-                .filter(PathFacts::isOne)
-                .collect(Collectors.toMap(fact -> fact.name().substring(PATH.length()), Fact::text)));
-    }
-
-    public static boolean isOne(Fact fact) {
-        return fact.name().startsWith(PATH);
-    }
-
-    /**
-     * The hashes of the paths that were missing or empty, and of those folders that changed while the work ran.
-     *
-     * @param endMillis the last time at which the work may have written a file
-     */
+    @Override
     public List<String> outputs(Collection<Path> paths, long endMillis) {
         return Stream.concat(
                         texts.keySet().stream().filter(hash -> NO_INPUT.equals(texts.get(hash))),
@@ -55,7 +41,7 @@ public record PathFacts(Map<String, String> texts) {
                 .toList();
     }
 
-    /** One phrase for each of these paths that has a fact, and other contents now. */
+    @Override
     public List<String> changes(Collection<Path> paths, RunStorage storage) {
         return paths.stream()
                 .filter(path -> !words(path).isEmpty() && differs(path, words(path), storage))
@@ -64,7 +50,22 @@ public record PathFacts(Map<String, String> texts) {
     }
 
     private static String hash(Path path) {
-        return ValueText.hash(path.toString());
+        return hash(path.toString());
+    }
+
+    private static String hash(String text) {
+        try {
+            return "#"
+                    + HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 16);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static String type(String name) {
+        String suffix = name.substring(name.lastIndexOf('.') + 1);
+        return name.contains(".") && suffix.matches("[A-Za-z][A-Za-z0-9]{0,9}") ? "." + suffix : ".";
     }
 
     private List<String> words(Path path) {
@@ -87,8 +88,7 @@ public record PathFacts(Map<String, String> texts) {
     private static boolean differs(Path path, List<String> words, RunStorage storage) {
         try {
             if (!Files.isDirectory(path))
-                return Files.size(path) > 0
-                        && !ValueText.hash(storage.hashFile(path)).equals(words.getFirst());
+                return Files.size(path) > 0 && !hash(storage.hashFile(path)).equals(words.getFirst());
             List<Entry> all = list(path);
             return !all.isEmpty()
                     && (words.size() < 3 || !hash(counted(all, words), storage).equals(words.getFirst()));
@@ -99,9 +99,7 @@ public record PathFacts(Map<String, String> texts) {
 
     private static List<Entry> counted(List<Entry> all, List<String> words) {
         List<String> types = words.subList(2, words.size());
-        return all.stream()
-                .filter(file -> types.contains(PathTexts.type(file.name)))
-                .toList();
+        return all.stream().filter(file -> types.contains(type(file.name))).toList();
     }
 
     private static List<Entry> list(Path folder) throws IOException {
@@ -126,6 +124,6 @@ public record PathFacts(Map<String, String> texts) {
         for (Entry one : files)
             lines.add(one.name + "\0" + one.sizeBytes + "\0"
                     + (files.size() <= MAX_HASHED_FILES ? storage.hashFile(one.file) : ""));
-        return ValueText.hash(String.join("\0", lines));
+        return hash(String.join("\0", lines));
     }
 }

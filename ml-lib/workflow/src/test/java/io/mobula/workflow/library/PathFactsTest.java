@@ -1,4 +1,4 @@
-package io.mobula.workflow.library.earlier;
+package io.mobula.workflow.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,10 +29,11 @@ class PathFactsTest {
         Path log = Files.writeString(top.resolve("log"), "new");
         Files.writeString(folder.resolve("b.csv"), "1");
         Files.writeString(folder.resolve("report.txt"), "new");
-        var facts = PathFacts.of(new StoredFingerprint(List.of(
-                fact(file, "#e0bc614e4fd035a488619799853b0751"),
-                fact(folder, "#3990b255748db72e3befe48fc6e92351 1000 .csv"),
-                fact(log, "no input"))));
+        var facts = WorkFacts.savedPaths(new StoredFingerprint(List.of(
+                        fact(file, "#e0bc614e4fd035a488619799853b0751"),
+                        fact(folder, "#3990b255748db72e3befe48fc6e92351 1000 .csv"),
+                        fact(log, "no input"))))
+                .orElseThrow();
         List<Path> paths = List.of(file, folder, log);
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             RunStorage storage = RunStorage.of(mobula);
