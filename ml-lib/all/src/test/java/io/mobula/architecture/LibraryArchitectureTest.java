@@ -259,7 +259,7 @@ class LibraryArchitectureTest {
                 .callMethod(RunStorage.class, "journal")
                 .orShould()
                 .callMethod(RunStorage.class, "wholeJournal")
-                .because("it keeps new formats from the nodes of an earlier release")
+                .because("it alone reads and updates records (ADR 97)")
                 .check(all);
     }
 

@@ -66,7 +66,7 @@ final class EncoderFile {
         try {
             int format = JSON.mapper().readTree(json).path("format").asInt(0);
             if (format != FORMAT)
-                throw new IllegalArgumentException("its format is " + format + ", and this release reads " + FORMAT);
+                throw new IllegalArgumentException("its format is " + format + ", and Mobula reads " + FORMAT);
             var content =
                     (Content) Objects.requireNonNull(JSON.binder(Content.class).read(json));
             List<ColumnEncoder> columns = required(content.columns, "columns").stream()

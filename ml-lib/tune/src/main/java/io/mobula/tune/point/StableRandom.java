@@ -3,7 +3,7 @@ package io.mobula.tune.point;
 import java.util.random.RandomGenerator;
 
 /**
- * A random generator that gives the same numbers in each JVM and each release of Mobula, so that a sweep with the same seed always tries the same configurations.
+ * A random generator that gives the same numbers in each JVM and after each upgrade, so that a sweep with the same seed always tries the same configurations.
  *
  * <p>Source: SplitMix64 (Steele, Lea, Flood: Fast splittable pseudorandom number generators, OOPSLA 2014).
  */

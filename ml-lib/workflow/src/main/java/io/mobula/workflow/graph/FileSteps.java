@@ -55,7 +55,7 @@ public final class FileSteps {
 
     /**
      * Lets the task that is wired next execute this body in place of its own, which still identifies it. Both must read the
-     * same results. So a release can check a step more strictly, and stored results, caches and versions stay valid.
+     * same results. So a check can become stricter, and stored results, caches and versions stay valid.
      */
     public static void execute(String name, Task<?> body) {
         FileSteps steps = CURRENT.get();
