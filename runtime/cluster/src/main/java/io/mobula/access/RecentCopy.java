@@ -63,11 +63,6 @@ public final class RecentCopy<T> {
         return youngerThan(USABLE);
     }
 
-    /** The last copy, if it is younger than {@link #FRESH}. */
-    public Optional<T> fresh() {
-        return youngerThan(FRESH);
-    }
-
     /** The last copy, of any age. */
     public Optional<T> last() {
         return copy.map(Copy::value);

@@ -90,13 +90,6 @@ final class HostGroup implements AutoCloseable {
         }
     }
 
-    HostShell host(String name) {
-        return hosts.stream()
-                .filter(host -> host.name().equals(name))
-                .findFirst()
-                .orElseThrow();
-    }
-
     List<HostShell> healthy() {
         return hosts.stream().filter(host -> !failures.containsKey(host.name())).toList();
     }
