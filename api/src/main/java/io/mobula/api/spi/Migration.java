@@ -71,6 +71,11 @@ public interface Migration {
         List<String> outputs(Collection<Path> paths, long endMillis);
 
         /** One phrase for each of these paths that has a fact, and other contents now. */
-        List<String> changes(Collection<Path> paths, RunStorage storage);
+        List<String> changes(Collection<Path> paths, FileHash files);
+
+        /** The hash of the contents of a file, as runs store it. */
+        interface FileHash {
+            String of(Path file) throws IOException;
+        }
     }
 }

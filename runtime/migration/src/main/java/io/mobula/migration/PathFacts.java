@@ -3,7 +3,6 @@ package io.mobula.migration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.Migration;
-import io.mobula.api.spi.RunStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,9 +41,9 @@ record PathFacts(Map<String, String> texts) implements Migration.SavedPaths {
     }
 
     @Override
-    public List<String> changes(Collection<Path> paths, RunStorage storage) {
+    public List<String> changes(Collection<Path> paths, FileHash contents) {
         return paths.stream()
-                .filter(path -> !words(path).isEmpty() && differs(path, words(path), storage))
+                .filter(path -> !words(path).isEmpty() && differs(path, words(path), contents))
                 .map(path -> (Files.isDirectory(path) ? "the folder " : "the file ") + path + " has changed")
                 .toList();
     }
@@ -85,13 +84,13 @@ record PathFacts(Map<String, String> texts) implements Migration.SavedPaths {
         }
     }
 
-    private static boolean differs(Path path, List<String> words, RunStorage storage) {
+    private static boolean differs(Path path, List<String> words, FileHash contents) {
         try {
             if (!Files.isDirectory(path))
-                return Files.size(path) > 0 && !hash(storage.hashFile(path)).equals(words.getFirst());
+                return Files.size(path) > 0 && !hash(contents.of(path)).equals(words.getFirst());
             List<Entry> all = list(path);
             return !all.isEmpty()
-                    && (words.size() < 3 || !hash(counted(all, words), storage).equals(words.getFirst()));
+                    && (words.size() < 3 || !hash(counted(all, words), contents).equals(words.getFirst()));
         } catch (IOException | UncheckedIOException unreadable) {
             return false;
         }
@@ -119,11 +118,11 @@ record PathFacts(Map<String, String> texts) implements Migration.SavedPaths {
         }
     }
 
-    private static String hash(List<Entry> files, RunStorage storage) throws IOException {
+    private static String hash(List<Entry> files, FileHash contents) throws IOException {
         var lines = new ArrayList<String>();
         for (Entry one : files)
             lines.add(one.name + "\0" + one.sizeBytes + "\0"
-                    + (files.size() <= MAX_HASHED_FILES ? storage.hashFile(one.file) : ""));
+                    + (files.size() <= MAX_HASHED_FILES ? contents.of(one.file) : ""));
         return hash(String.join("\0", lines));
     }
 }

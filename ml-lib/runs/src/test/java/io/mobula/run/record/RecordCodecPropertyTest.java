@@ -124,7 +124,7 @@ class RecordCodecPropertyTest {
                 assertArrayEquals(cut, Arrays.copyOf(again, cut.length), "seed " + seed);
             } catch (UnreadableRecord refused) {
                 assertTrue(
-                        refused.getMessage().matches(".*(ends too early|tree is of an unknown kind).*"),
+                        refused.getMessage().matches(".*(ends too early|unknown kind of Tree).*"),
                         refused.getMessage());
             }
         }

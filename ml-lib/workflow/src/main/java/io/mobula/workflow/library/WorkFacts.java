@@ -94,7 +94,8 @@ public final class WorkFacts {
         List<Path> counted = source.paths.stream()
                 .filter(path -> !work.files().ignores(path.toString()))
                 .toList();
-        savedPaths(earlier.facts()).ifPresent(saved -> phrases.addAll(saved.changes(counted, source.storage)));
+        savedPaths(earlier.facts())
+                .ifPresent(saved -> phrases.addAll(saved.changes(counted, source.storage::hashFile)));
         return phrases;
     }
 

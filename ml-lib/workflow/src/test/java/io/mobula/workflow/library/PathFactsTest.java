@@ -37,14 +37,15 @@ class PathFactsTest {
         List<Path> paths = List.of(file, folder, log);
         try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
             RunStorage storage = RunStorage.of(mobula);
-            assertEquals(List.of(), facts.changes(paths, storage));
+            assertEquals(List.of(), facts.changes(paths, storage::hashFile));
             assertEquals(List.of(ValueText.hash(log.toString())), facts.outputs(paths, 2_000));
 
             Files.writeString(file, "2");
             Files.writeString(folder.resolve("b.csv"), "2");
 
             String ofFile = "the file " + file + " has changed";
-            assertEquals(List.of(ofFile, "the folder " + folder + " has changed"), facts.changes(paths, storage));
+            assertEquals(
+                    List.of(ofFile, "the folder " + folder + " has changed"), facts.changes(paths, storage::hashFile));
             assertTrue(facts.outputs(paths, Long.MAX_VALUE).contains(ValueText.hash(folder.toString())));
         }
     }
