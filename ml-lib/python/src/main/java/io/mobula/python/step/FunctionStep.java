@@ -53,7 +53,6 @@ public record FunctionStep(
                 result = WorkerReads.call(
                         worker,
                         source,
-                        target,
                         Optional.of(folder),
                         Asks.NONE,
                         (asks, isWatched) -> worker.call(

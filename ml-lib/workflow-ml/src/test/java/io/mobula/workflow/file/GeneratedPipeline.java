@@ -23,10 +23,9 @@ final class GeneratedPipeline {
             "side steps",
             "trigger name",
             "readme",
-            "python comment",
             "java comment",
             "other workflow",
-            "other function",
+            "other module",
             "other data",
             "other package",
             "handler");
