@@ -5,7 +5,6 @@ import hashlib
 import sys
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from functools import cache
 from pathlib import Path
 from types import FunctionType
@@ -43,10 +42,9 @@ def whole_modules(names: Iterable[str], roots: tuple[Path, ...]) -> dict[str, tu
     found, due = {}, list(dict.fromkeys(names))
     for module in due:
         used = [module.rpartition(".")[0]]
-        with suppress(SyntaxError):  # the import says so itself, if it ever runs
-            if source := _read.__wrapped__(module, roots):
-                found[module] = source.file, source.statements
-                used += [other for statement in source.statements for other, _ in source.used_by(statement, _ALL)]
+        if source := _read.__wrapped__(module, roots):
+            found[module] = source.file, source.statements
+            used += [other for statement in source.statements for other, _ in source.used_by(statement, _ALL)]
         due += sorted({*used} - {*due, ""})
     return found
 

@@ -73,7 +73,7 @@ def task(target: str, arguments: tuple[Any, ...], *item: object, is_watched: boo
     """
     changed, by_value = arguments[2:] and arguments[2], arguments[3] if arguments[3:] else None
     if is_watched:
-        reads.begin(target, (item, arguments[:2], by_value))
+        reads.begin((item, arguments[:2], by_value))
     changed_globals.use(changed if isinstance(changed, StepChanges) else changed_globals.NONE)
     function = remote_functions.unwrapped(resolve(target))[0] if by_value is None else by_value
     if not isinstance(changed, StepChanges):

@@ -8,14 +8,12 @@ import sysconfig
 from collections import deque
 from collections.abc import Iterable, Iterator
 from itertools import islice
-from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any
 
 from mobula._protocol import connection
 from mobula._protocol.caller import ask
-from mobula._snapshot import code_hash, digest
-from mobula._worker import folders, mentions
+from mobula._snapshot import digest
 
 _MAX_PARTS = 100_000
 _MAX_PATHS = 10_001
@@ -32,7 +30,6 @@ _used: set[tuple[str, str]] = set()
 """The paths of the present call, each with its use: read, written, appended or listed."""
 _stamps: dict[str, tuple[int, int] | None] = {}
 """The size and the time that each file had when the present call first read it."""
-_code = mentions.Mentions([], set(), set())
 _is_hooked = False
 
 
@@ -40,18 +37,15 @@ def top() -> str:
     return (connection.active.project_top if connection.active else None) or os.getcwd()
 
 
-def begin(target: str, arguments: object) -> None:
+def begin(arguments: object) -> None:
     """Call it before the step's code is imported."""
-    global _code, _is_hooked
+    global _is_hooked
     _used.clear()
     _stamps.clear()
     if not _is_hooked:
         _is_hooked = True
         sys.addaudithook(_note)
-    fixed = Path(folders.current or sys.path[1])
-    _code = mentions.of(target, code_hash.known_roots or (fixed, fixed / "src"))
-    in_code = [text for text in _code.texts if "/" in text or "*" in text]
-    if texts := sorted({*in_code, *islice(_texts(arguments), _MAX_PATHS)}):
+    if texts := sorted(islice(_texts(arguments), _MAX_PATHS)):
         ask("paths", *texts)
 
 
@@ -105,8 +99,7 @@ def report() -> dict[str, list[str]]:
             found[use].append(path)
     stamps = [(_stamps.get(path), _stamp(path), path) for path in found["read"]]
     edited = [path for before, after, path in stamps if before and after and before != after]
-    in_code = {"code": _code.modules, "fileNames": sorted(_code.file_names()), "words": sorted(_code.words)}
-    return {"tops": tops, "modules": modules, "packages": packages, "edited": edited, **found, **in_code}
+    return {"tops": tops, "modules": modules, "packages": packages, "edited": edited, **found}
 
 
 @functools.lru_cache(maxsize=1)

@@ -13,7 +13,7 @@ def run(target: str, folder: str, arguments: dict[str, Any], is_watched: bool = 
     os.chdir(folder)
     ignored.guard(folder)
     if is_watched:
-        reads.begin(target, arguments)
+        reads.begin(arguments)
     result = exits.call(hook.around(resolve(target)), **arguments)
     if is_watched:
         reads.note_result(result)

@@ -38,9 +38,6 @@ public interface Migration {
     /** Like {@link #headerOf}, for the record at an index. */
     byte[] recordOf(String stream, int index, byte[] old);
 
-    /** The digest that old sweeps and training runs have stored for a Python file with these contents. */
-    String digestOfPython(byte[] file);
-
     /** Reads the value of a checkpoint that lacks the {@link ArchiveCodec#MARK}. */
     @Nullable
     Object checkpoint(byte[] old, ClassLoader program) throws IOException;

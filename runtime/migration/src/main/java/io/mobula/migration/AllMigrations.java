@@ -88,11 +88,6 @@ public final class AllMigrations implements Migration {
         return new PathFacts(facts);
     }
 
-    @Override
-    public String digestOfPython(byte[] file) {
-        return PythonDigest.of(file);
-    }
-
     private byte[] withEntry(int kind, byte[] envelope) {
         var in = new WireReader(envelope);
         var _ = in.varint();

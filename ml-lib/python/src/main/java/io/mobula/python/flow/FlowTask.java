@@ -75,10 +75,12 @@ record FlowTask(Call function, String arguments) implements Task<@Nullable Objec
             Asks asks = (name, values) -> name.equals("raised")
                     ? raised.add(values.getFirst().as(byte[].class))
                     : Asks.NONE.answer(name, values);
-            return WorkerReads.call(worker, function.source, Optional.empty(), asks, (all, isWatched) -> {
-                Stream<Object> given = Stream.concat(Stream.of(function.target, isWatched), function.values.stream());
-                return worker.call(all, Object.class, "mobula._worker.flow:attempt_task", given.toArray());
-            });
+            return WorkerReads.call(
+                    worker, function.source, function.target, Optional.empty(), asks, (all, isWatched) -> {
+                        Stream<Object> given =
+                                Stream.concat(Stream.of(function.target, isWatched), function.values.stream());
+                        return worker.call(all, Object.class, "mobula._worker.flow:attempt_task", given.toArray());
+                    });
         } catch (PythonException failure) {
             raised.forEach(failure::setPickle);
             throw failure;

@@ -3,7 +3,6 @@ package io.mobula.python.project;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.ThisProgram;
 import io.mobula.python.PythonException;
 import io.mobula.run.cache.CacheIdentity;
@@ -220,16 +219,6 @@ public record PackedProject(String code, Environment environment, List<String> p
     @Override
     public Map<String, String> fileVersions(Mobula mobula) {
         return labelled(ProjectVersion.of(this).unwatched());
-    }
-
-    @Override
-    public Optional<Map<String, String>> fileVersionsWithoutComments() {
-        SortedMap<String, String> digests = ProjectVersion.of(this).unwatched();
-        files().forEach((name, bytes) -> {
-            if (ProjectIndex.isPython(name) && !name.startsWith(ProjectVersion.OWN))
-                digests.replace(name, Migration.get().digestOfPython(bytes));
-        });
-        return Optional.of(labelled(digests));
     }
 
     /** Only Java sources did not count, and Python counted with its comments. */

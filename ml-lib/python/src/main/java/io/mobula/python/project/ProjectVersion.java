@@ -2,6 +2,7 @@ package io.mobula.python.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.python.reach.ProjectIndex;
 import io.mobula.run.cache.CountedFiles;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.HashInput;
@@ -16,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Says which parts of a {@link PackedProject} count in a fingerprint (ADR 106). Thread safety: any thread. */
 public final class ProjectVersion {
-    static final String OWN = ".mobula-";
+    private static final String OWN = ".mobula-";
     private static final int MAX_KNOWN = 16;
     /** A reason names no more files. */
     private static final int MAX_NAMED = 8;
@@ -71,7 +72,7 @@ public final class ProjectVersion {
     }
 
     /**
-     * Stands for the project in a call of one function, whose further modules and files are noted when it runs.
+     * Stands for the project in a call of one function, whose further reads are noted when it runs.
      *
      * @param hasOwnVersion whether the caller has a version of the function that covers the globals of its script
      */
@@ -79,13 +80,12 @@ public final class ProjectVersion {
         ProjectVersion version = of(project);
         // A preloaded module runs before any step, and may read any file.
         boolean preloadsOwn = project.preload().stream()
-                .anyMatch(module -> !version.index.ofModule(module).isEmpty());
+                .anyMatch(module ->
+                        !version.index.reachedBy(module + ":").digests().isEmpty());
         if (version.installsFolder || preloadsOwn) return inKey(project);
         var all = new TreeMap<>(version.own);
         if (hasOwnVersion) all.remove(SnapshotFiles.VERSIONS);
-        // A new module may hide a package, or satisfy an optional import. A function's own version notices that.
-        else all.put(OWN + "modules", version.index.modules().toList().toString());
-        all.putAll(version.index.ofModule(target.split(":", 2)[0]));
+        all.putAll(version.index.reachedBy(target).digests());
         return inKey(project, all);
     }
 

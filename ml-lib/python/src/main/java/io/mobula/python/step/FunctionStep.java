@@ -53,6 +53,7 @@ public record FunctionStep(
                 result = WorkerReads.call(
                         worker,
                         source,
+                        target,
                         Optional.of(folder),
                         Asks.NONE,
                         (asks, isWatched) -> worker.call(

@@ -2,14 +2,14 @@ package io.mobula.python.worker;
 
 import io.mobula.api.spi.ReadWatch;
 import io.mobula.python.project.PackedProject;
-import io.mobula.python.project.ProjectIndex;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.project.ProjectVersion;
 import io.mobula.python.protocol.Asks;
+import io.mobula.python.reach.ProjectIndex;
+import io.mobula.python.reach.ReachedStatements;
 import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepReads.Kind;
 import io.mobula.run.log.StepReads.Read;
-import io.mobula.run.reads.PathTexts;
 import io.mobula.run.reads.ReadTracker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,15 +38,12 @@ public final class WorkerReads {
     }
 
     /**
-     * The answer of {@code mobula._worker.reads:report}. All paths but those of the code are absolute.
+     * The answer of {@code mobula._worker.reads:report}. All paths are absolute.
      *
      * @param tops the places at which the worker sees its project
      * @param read the files that Python has opened for reading. Native code opens others
      * @param listed the folders that Python has listed, other than for an import
      * @param edited the files that have changed since Python first read them
-     * @param code the modules of the project that the function may import or run, whether or not this worker has
-     * @param fileNames the parts of its texts that have a dot
-     * @param words the names that it mentions
      */
     record Report(
             List<String> tops,
@@ -58,10 +53,7 @@ public final class WorkerReads {
             Set<String> written,
             Set<String> appended,
             List<String> listed,
-            Set<String> edited,
-            List<String> code,
-            List<String> fileNames,
-            List<String> words) {}
+            Set<String> edited) {}
 
     private static final int MAX_KEPT_FILES = 200;
 
@@ -69,27 +61,28 @@ public final class WorkerReads {
     private final PythonWorker worker;
     private final PackedProject project;
     private final ProjectIndex index;
-    /** The texts of the call that have a wildcard. */
-    private final List<String> patterns = new ArrayList<>();
+    private final ReachedStatements code;
     /** The folders of the project in which the call works. The workers of a run or a program share the first. */
     private final List<Path> copies = new ArrayList<>();
     /** Whether the call works in the folder of the program that has started it. */
     private final boolean isOfProgram;
 
-    private WorkerReads(ReadTracker tracker, PythonWorker worker, ProjectSource source) {
+    private WorkerReads(ReadTracker tracker, PythonWorker worker, ProjectSource source, String target) {
         this.tracker = tracker;
         this.worker = worker;
         this.project = source.packed();
         this.index = ProjectVersion.of(project).index();
+        this.code = index.reachedBy(target);
         this.isOfProgram = !(source instanceof PackedProject);
     }
 
     /** @param ownCopy the step's working folder, if it has one for itself */
     public static @Nullable Object call(
-            PythonWorker worker, ProjectSource source, Optional<Path> ownCopy, Asks asks, Call call) throws Exception {
+            PythonWorker worker, ProjectSource source, String target, Optional<Path> ownCopy, Asks asks, Call call)
+            throws Exception {
         Optional<ReadTracker> tracker = ReadTracker.find();
         if (tracker.isEmpty()) return call.make(asks, false);
-        var reads = new WorkerReads(tracker.get(), worker, source);
+        var reads = new WorkerReads(tracker.get(), worker, source, target);
         reads.copies.add(
                 reads.isOfProgram
                         ? Path.of(worker.call(String.class, "mobula._worker.reads:top"))
@@ -106,6 +99,8 @@ public final class WorkerReads {
     }
 
     private @Nullable Object watch(Asks asks, Call call) throws Exception {
+        code.stringsWithSlashes().forEach(this::name);
+        if (tracker.need() != ReadTracker.Need.FILES) tracker.noteClients(code.names());
         Asks withPaths = (name, values) -> {
             if (!name.equals("paths")) return asks.answer(name, values);
             values.forEach(text -> name(text.as(String.class)));
@@ -126,7 +121,6 @@ public final class WorkerReads {
 
     /** A path within a copy of the project is another one in each run. The kernel tells whether it is read. */
     private void name(String text) {
-        if (text.contains("*")) patterns.add(text);
         if (!text.startsWith("/") || tops().noneMatch(top -> text.startsWith(top.toString()))) tracker.nameInCode(text);
     }
 
@@ -158,20 +152,13 @@ public final class WorkerReads {
                 if (!file.startsWith(copy)) continue;
                 String path = copy.relativize(file).toString();
                 String folder = asFolder(path);
-                if (index.has(folder) && (!index.hasModules(folder) || mayGlob(folder))) paths.add(folder);
+                if (index.has(folder) && (!index.hasModules(folder) || code.mayGlob(folder))) paths.add(folder);
                 boolean isImport = ProjectIndex.isPython(path) && copy.equals(copies.getFirst());
                 // A file that an earlier step has written into a program's folder is in the project of the next start.
                 boolean isOfProject = isOfProgram ? Files.isRegularFile(file) : index.has(path);
-                if (isOfProject && !isImport) paths.add(path);
+                if (isOfProject && !isImport && !code.has(path)) paths.add(path);
             }
         return paths;
-    }
-
-    /** Whether native code or a shell may get a pattern for this folder. An import lists the folders of modules too. */
-    private boolean mayGlob(String folder) {
-        String start = folder.equals("./") ? "(^|[\\s'\"])(\\./)?" : Pattern.quote(folder);
-        return patterns.stream()
-                .anyMatch(Pattern.compile(start + "[\\w.-]*\\*+[\\w-]*\\.\\w").asPredicate());
     }
 
     private static String asFolder(String path) {
@@ -216,27 +203,11 @@ public final class WorkerReads {
         for (String module : report.modules) {
             Optional<String> path = inProject.apply(module);
             if (path.isEmpty()) tracker.add(Read.of(Kind.CONTENTS, module, ""));
-            else if (index.has(path.get())) paths.add(path.get());
+            // A module that was found by a computed name may use any definition of those that it imports.
+            else if (index.has(path.get()) && !code.has(path.get())) paths.addAll(index.withImports(path.get()));
         }
-        report.code.stream().filter(index::has).forEach(paths::add);
-        // Nobody can watch a test for a file, such as os.path.exists.
-        for (String name : report.fileNames) {
-            if (isOnlyWritten(name, report)) continue;
-            paths.addAll(index.named(name));
-            // The worker has not found this script, so its imports are unknown.
-            if (ProjectIndex.isPython(name) && !report.code.containsAll(index.named(name)))
-                paths.add(ProjectDigests.ALL_CODE);
-            if (PathTexts.isFileName(name)) paths.add(ProjectDigests.IN_ANY_FOLDER + name);
-        }
-        if (tracker.need() != ReadTracker.Need.FILES) tracker.noteClients(String.join(" ", report.words));
         addOfProject(paths);
         addPackages(tracker, project, report);
-    }
-
-    private static boolean isOnlyWritten(String name, Report report) {
-        Predicate<String> hasName = file -> file.endsWith("/" + name);
-        return Stream.concat(report.written.stream(), report.appended.stream()).anyMatch(hasName)
-                && report.read.stream().noneMatch(hasName);
     }
 
     /** The folder around a step's own copy ends with the step. */
@@ -257,13 +228,13 @@ public final class WorkerReads {
 
     private void addOfProject(Set<String> paths) {
         Map<String, String> entries = index.entries();
-        // A large project has only the entries for all code and for all data.
-        if (paths.size() >= ReadTracker.MAX_READS / 2 || !entries.containsKey("./")) {
-            if (paths.removeIf(ProjectIndex::isPython)) paths.add(ProjectDigests.ALL_CODE);
-            if (paths.removeIf(path -> !ProjectIndex.isPython(path))) paths.add(ProjectDigests.ALL_DATA);
+        boolean isListed = paths.size() < ReadTracker.MAX_READS / 2
+                && paths.stream().allMatch(path -> entries.containsKey(path) || !index.has(path));
+        if (!isListed) {
+            paths.removeIf(path -> !ProjectIndex.isPython(path) || !entries.containsKey(path));
+            paths.add(ProjectDigests.ALL_DATA);
         }
-        var digests = new ProjectDigests.Project(entries);
-        for (String path : paths) tracker.add(Read.of(Kind.OF_PROJECT, path, digests.digest(path)));
+        for (String path : paths) tracker.add(Read.of(Kind.OF_PROJECT, path, entries.getOrDefault(path, "")));
     }
 
     /** A lock is in the key already. */

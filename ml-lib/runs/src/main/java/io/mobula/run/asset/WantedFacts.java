@@ -1,6 +1,5 @@
 package io.mobula.run.asset;
 
-import io.mobula.run.log.ProjectDigests;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StepReads;
 import io.mobula.run.reads.ReadCheck;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,19 +117,11 @@ public final class WantedFacts {
         Optional<MadeWith> facts = nearest(asset, producer)
                 .map(now -> producer.madeWith().orElseThrow().accepting(now.facts, now.input))
                 .or(producer::madeWith);
-        // The accepted code may import further modules, which only a run would show.
-        boolean isPython = facts.flatMap(MadeWith::reached).stream()
-                .flatMap(all -> all.facts().stream())
-                .anyMatch(fact -> fact.name().endsWith(".py"));
-        Stream<StepReads.Read> code = Stream.of(
-                        StepReads.Read.of(StepReads.Kind.OF_PROJECT, ProjectDigests.ALL_CODE, ""))
-                .filter(_ -> isPython);
         return producer.with(facts)
                 .withReads(producer.reads()
                         .map(old -> new StepReads(
-                                Stream.concat(old.reads().stream(), code)
+                                old.reads().stream()
                                         .map(read -> inProject(asset, producer, files.observe(read)))
-                                        .distinct()
                                         .toList(),
                                 old.unseen())));
     }

@@ -16,11 +16,6 @@ public interface CapturedFiles {
         return Optional.empty();
     }
 
-    /** The versions in old saved work, if its digests of Python files left out comments. This loads the migration. */
-    default Optional<Map<String, String>> fileVersionsWithoutComments() {
-        return Optional.empty();
-    }
-
     /** Further files and folders, which count by the rule for a captured path. */
     default List<String> namedPaths() {
         return List.of();

@@ -111,7 +111,6 @@ public final class ReadCheck {
                     case PACKAGE -> "the package " + packageName(path) + " has another version";
                     case OF_PROJECT -> {
                         if (path.equals(ProjectDigests.ALL_DATA)) yield "a file of its project has changed";
-                        if (path.equals(ProjectDigests.ALL_CODE)) yield "a Python file of its project has changed";
                         yield path.endsWith("/")
                                 ? "the folder " + path + " has other files"
                                 : "the file " + path + change;

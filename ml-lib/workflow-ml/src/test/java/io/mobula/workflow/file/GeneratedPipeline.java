@@ -23,9 +23,10 @@ final class GeneratedPipeline {
             "side steps",
             "trigger name",
             "readme",
+            "python comment",
             "java comment",
             "other workflow",
-            "other module",
+            "other function",
             "other data",
             "other package",
             "handler");

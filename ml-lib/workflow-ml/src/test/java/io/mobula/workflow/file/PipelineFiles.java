@@ -45,18 +45,27 @@ record PipelineFiles(GeneratedPipeline pipeline, Path project, Path environment)
         write(project.resolve("README.md"), "Edit " + value("readme"));
         write(project.resolve("Main.java"), "// Edit " + value("java comment"));
         write(project.resolve("other.yaml"), "name: other\nsteps: {one: {value: " + value("other workflow") + "}}\n");
-        write(project.resolve("plugin_rates.py"), "RATE = " + value("plugin"));
-        write(project.resolve("shared.py"), "def rate(): return " + value("module"));
-        write(project.resolve("unused.py"), "def rate(): return " + value("other module"));
+        write(project.resolve("plugin_rates.py"), "RATE = " + value("plugin") + " # " + value("python comment"));
+        write(project.resolve("shared.py"), """
+                def rate():  # Edit %s
+                    return %s
+
+                def unused():
+                    return %s
+                """.formatted(
+                        value("python comment"), value("module"), value("other function")));
         install("rates", value("package"));
         install("unrelated", value("other package"));
         for (Step step : pipeline.steps) {
-            if (step.language() == Language.PYTHON) write(project.resolve(step.name() + ".py"), python(step));
             if (step.language() == Language.SCRIPT) write(project.resolve(step.name() + ".sh"), shell(step));
             if (step.language() != Language.PROGRAM) continue;
             write(program(step), "#!/bin/sh\n" + shell(step));
             if (!program(step).toFile().setExecutable(true)) throw new IOException("Cannot run " + program(step));
         }
+        write(
+                project.resolve("etl.py"),
+                "import importlib, os\n# Edit " + value("python comment") + "\n"
+                        + pipeline.steps.stream().map(this::python).collect(Collectors.joining()));
         write(workflow(), yaml());
     }
 
@@ -134,7 +143,7 @@ record PipelineFiles(GeneratedPipeline pipeline, Path project, Path environment)
                     case SHELL -> "shell: |\n      " + shell(step);
                     case SCRIPT -> "script: [" + step.name() + ".sh]";
                     case PROGRAM -> "command: [" + program(step) + "]";
-                    case PYTHON -> "python: " + step.name() + ":make";
+                    case PYTHON -> "python: etl:make_" + step.name();
                 },
                 given.entrySet().stream()
                         .map(one -> one.getKey() + ": '" + one.getValue() + "'")
@@ -191,6 +200,7 @@ record PipelineFiles(GeneratedPipeline pipeline, Path project, Path environment)
     }
 
     private String python(Step step) {
+        if (step.language() != Language.PYTHON) return "";
         String hiddenFile = "open('%s'.replace('@', os.sep)).read()";
         var words = new ArrayList<>(List.of(value("code " + step.name()), "given['own']"));
         var imports = new StringBuilder();
@@ -216,13 +226,12 @@ record PipelineFiles(GeneratedPipeline pipeline, Path project, Path environment)
                             ? "given['" + earlier.name() + "']"
                             : hiddenFile.formatted(hidden(earlier.name() + ".txt")));
         return """
-                import importlib, os
 
-                def make(**given):
-                %2$s    with open('%3$s', 'a') as log:
+                def make_%s(**given):
+                %s    with open('%s', 'a') as log:
                         log.write('%1$s\\n')
-                    made = '%1$s=' + ','.join(map(str, [%4$s]))
-                    %5$s
+                    made = '%1$s=' + ','.join(map(str, [%s]))
+                    %s
                 """.formatted(
                         step.name(),
                         imports,

@@ -15,7 +15,6 @@ import io.mobula.workflow.ArtifactStore;
 import io.mobula.workflow.Asset;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Refresh;
-import io.mobula.workflow.Refreshes;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
 import io.mobula.workflow.artifact.ArtifactLineage;
@@ -256,31 +255,6 @@ class PythonStepsTest extends FileTests {
     }
 
     @Test
-    void theCacheFollowsTheFilesThatOnlyATextOfTheCodeShows(@TempDir Path data) throws IOException {
-        String file = "name: texts\nsteps: {one: {python: 'ml:one', cache: 1d}}\n";
-        write("tool.py", "import rates\nprint(rates.RATE, end='')");
-        write("rates.py", "RATE = 'a'");
-        write("ml.py", """
-                import os, sys
-                def one():
-                    flag = os.path.exists(os.path.join('marks', 'ready.flag'))
-                    return os.popen(f'{sys.executable} tool.py; cat %1$s/in').read() + str(flag)
-                def other():
-                    open('%1$s/out', 'w').close()
-                """.formatted(data));
-        Files.writeString(data.resolve("in"), "1");
-        assertContains("a1False", run(file).out());
-        Files.writeString(data.resolve("out"), "");
-        assertContains("one cached", run(file).err());
-        Files.writeString(data.resolve("in"), "2");
-        assertContains("a2False", run(file).out());
-        write("rates.py", "RATE = 'b'");
-        assertContains("b2False", run(file).out());
-        Files.createFile(Files.createDirectory(folder.resolve("marks")).resolve("ready.flag"));
-        assertContains("b2True", run(file).out());
-    }
-
-    @Test
     void theCacheFollowsTheCodeOfAnEarlierStep(@TempDir Path data) {
         String file = """
                 name: staged
@@ -318,22 +292,6 @@ class PythonStepsTest extends FileTests {
 
         var _ = Assets.on(mobula).refresh(Refresh.of("notes").partitions("2025-03-30"));
         assertEquals(List.of("2025-03-30 2025-03-30"), Files.readAllLines(log));
-    }
-
-    @Test
-    void anAcceptedAssetFollowsTheModulesThatItsNewCodeImports() throws InterruptedException {
-        Path file = write("w.yaml", "name: accepted\nsteps: {one: {python: 'ml:one', produces: accepted}}\n");
-        write("ml.py", "def one(): return 1");
-        assertEquals(0, command(() -> mobula, "apply", file).exitCode());
-        var _ = Assets.on(mobula).refresh(Refresh.of("accepted"));
-        write("ml.py", "import helper\ndef one(): return helper.ONE");
-        write("helper.py", "ONE = 1");
-        assertContains("becomes stale", command(() -> mobula, "apply", file).out());
-        assertEquals(List.of("accepted"), Refreshes.on(mobula).accept(Refresh.of("accepted")));
-        assertEquals(List.of(), Assets.on(mobula).find("accepted").orElseThrow().reasons());
-
-        write("helper.py", "ONE = 2");
-        assertContains("becomes stale", command(() -> mobula, "apply", file).out());
     }
 
     @Test

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The fingerprint of a trainable or a training loop: its code, its captured values, and its files. */
@@ -27,16 +26,10 @@ public final class WorkFacts {
      * All that is known of the work besides its fingerprint.
      *
      * @param earlierFiles see {@link io.mobula.run.exec.CapturedFiles#earlierFileVersions}
-     * @param withoutComments see {@link io.mobula.run.exec.CapturedFiles#fileVersionsWithoutComments}
      * @param labels the words for facts whose stored names must not depend on the compiler's options
      * @param paths those in its values, and those that its code names
      */
-    record Source(
-            RunStorage storage,
-            StoredFingerprint earlierFiles,
-            Supplier<StoredFingerprint> withoutComments,
-            Map<String, String> labels,
-            List<Path> paths) {}
+    record Source(RunStorage storage, StoredFingerprint earlierFiles, Map<String, String> labels, List<Path> paths) {}
 
     private static final String PATH = "the path ";
 
@@ -78,9 +71,6 @@ public final class WorkFacts {
         StoredFingerprint before = lastStart.get().facts();
         StoredFingerprint aligned = work.facts();
         for (Fact fact : before.facts()) if (isOfEarlierForm(fact)) aligned = aligned.with(fact);
-        if (!aligned.equals(before))
-            for (Fact fact : source.withoutComments.get().facts())
-                if (before.facts().contains(fact)) aligned = aligned.with(fact);
         WorkFiles files = work.files()
                 .ignoring(savedPaths(before)
                         .map(saved -> saved.outputs(source.paths, endMillis))

@@ -29,7 +29,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,6 @@ final class WorkReader {
     private final Set<Class<?>> classes = new HashSet<>();
     private final NavigableMap<String, String> files = new TreeMap<>();
     private final NavigableMap<String, String> earlierFiles = new TreeMap<>();
-    private final List<Supplier<Map<String, String>>> withoutComments = new ArrayList<>();
     private final Set<File> paths = new TreeSet<>();
     /** The texts that may be relative paths. */
     private final Set<File> fileNames = new TreeSet<>();
@@ -80,19 +78,8 @@ final class WorkReader {
         List<Path> named = capturedPaths();
         return new WorkFacts(
                 new SavedWork(facts, WorkFiles.capturing(named, path -> inValues.contains(path.toFile()), storage)),
-                new WorkFacts.Source(
-                        storage,
-                        withFiles(StoredFingerprint.EMPTY, earlierFiles),
-                        this::factsWithoutComments,
-                        labels,
-                        named),
+                new WorkFacts.Source(storage, withFiles(StoredFingerprint.EMPTY, earlierFiles), labels, named),
                 Long.MAX_VALUE);
-    }
-
-    private StoredFingerprint factsWithoutComments() {
-        var all = new TreeMap<String, String>();
-        withoutComments.forEach(versions -> merge(versions.get(), all));
-        return withFiles(StoredFingerprint.EMPTY, all);
     }
 
     private void addBody(Body body) {
@@ -148,8 +135,6 @@ final class WorkReader {
                     Map<String, String> versions = holder.fileVersions(mobula);
                     merge(versions, files);
                     merge(holder.earlierFileVersions().orElse(versions), earlierFiles);
-                    withoutComments.add(
-                            () -> holder.fileVersionsWithoutComments().orElse(versions));
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException(unreadable);
                 }

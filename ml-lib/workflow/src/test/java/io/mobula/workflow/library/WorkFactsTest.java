@@ -27,11 +27,6 @@ class WorkFactsTest {
         }
 
         @Override
-        public Optional<Map<String, String>> fileVersionsWithoutComments() {
-            return Optional.of(Map.of("fit.py", "tokens of " + now.get("fit.py")));
-        }
-
-        @Override
         public Object withoutFiles() {
             return "python3";
         }
@@ -58,21 +53,6 @@ class WorkFactsTest {
             assertEquals(
                     List.of("fit.py has changed"),
                     otherCode.after(Optional.of(saved)).differencesFrom(saved));
-        }
-    }
-
-    @Test
-    void aStoredDigestWithoutCommentsIsComparedInThatForm() {
-        Map<String, String> stored = Map.of("fit.py", "tokens of code 1");
-        try (Mobula mobula = Mobula.connect(ConnectOptions.embedded())) {
-            SavedWork saved = facts(mobula, stored, stored).toSave();
-            WorkFacts same = facts(mobula, Map.of("fit.py", "code 1"), Map.of("fit.py", "bytes 1"));
-            WorkFacts other = facts(mobula, Map.of("fit.py", "code 2"), Map.of("fit.py", "bytes 2"));
-
-            assertEquals(saved, same.after(Optional.of(saved)).toSave());
-            assertEquals(
-                    List.of("fit.py has changed"),
-                    other.after(Optional.of(saved)).differencesFrom(saved));
         }
     }
 

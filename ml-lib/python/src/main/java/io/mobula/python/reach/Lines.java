@@ -1,4 +1,4 @@
-package io.mobula.migration;
+package io.mobula.python.reach;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Splits Python source into logical lines of tokens, without comments and layout. Confined to one thread. */
-final class PythonLines {
+final class Lines {
     private static final Pattern STRING_PREFIX = Pattern.compile("(?i)[rbuft]|[bft]r|r[bft]");
     private static final int MAX_NESTED_STRINGS = 20;
 
@@ -28,18 +28,22 @@ final class PythonLines {
     private int brackets;
     private boolean isBroken;
 
-    private PythonLines(String text) {
+    private Lines(String text) {
         this.text = text.replace("\r\n", "\n").replace('\r', '\n') + "\n";
     }
 
     /** Empty if a string or a bracket does not end. */
     static Optional<List<Line>> of(String source) {
-        var reader = new PythonLines(source);
+        var reader = new Lines(source);
         while (reader.at < reader.text.length() && !reader.isBroken) reader.next();
         return reader.isBroken || reader.brackets != 0 ? Optional.empty() : Optional.of(reader.lines);
     }
 
-    private static boolean isWordPart(int letter) {
+    static boolean isString(String token) {
+        return token.endsWith("\"") || token.endsWith("'");
+    }
+
+    static boolean isWordPart(int letter) {
         return letter == '_' || letter >= 0x80 || Character.isLetterOrDigit(letter);
     }
 

@@ -1,10 +1,14 @@
-package io.mobula.python.project;
+package io.mobula.python.reach;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.HashInput;
 import io.mobula.run.log.ProjectDigests;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,11 +18,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The digests and the names of a project's files, without their contents.
+ * The digests and statements of a project's files, without their contents. Python counts without its comments and layout.
+ * The digests are stored, so their form stays.
  *
  * <p>Thread safety: any thread.
  */
@@ -33,31 +39,32 @@ public final class ProjectIndex {
     private static final Pattern WORKFLOW_KEY = Pattern.compile(
             "(?m)^(?:steps|deployments):\\s*+(?:#.*\\s*+)*+(?:\\{\\s*+)?[\\w-]++:\\s*+(?:#.*\\s*+)*+(?:\\{|[\\w-]++:)");
 
-    /** The end of a text such as {@code "docs/README.md"}, but not of a docstring. */
-    private static final Pattern QUOTED_NAME = Pattern.compile("(?<![\\w.-])([\\w.-]++)[\"'](?![\"'])");
+    private static final Pattern NAME_ENDS = Pattern.compile("[/\\s'\"=]");
 
     private final SortedMap<String, String> digests = new TreeMap<>();
+    private final Map<String, List<Statement>> modules = new HashMap<>();
     private final Map<String, List<String>> byLastName = new HashMap<>();
     /** The names in each folder. Its path ends with a slash, and that of the top is {@code ./}. */
     private final SortedMap<String, NavigableSet<String>> folders = new TreeMap<>(Map.of("./", new TreeSet<>()));
 
     private final NavigableSet<String> data = new TreeSet<>();
     private final List<String> importFolders;
+    private final Map<String, ReachedStatements> reached = new ConcurrentHashMap<>();
     private final Map<String, String> entries;
 
     /**
      * @param files by their paths. That of an empty folder ends with a slash
      * @param importFolders relative to the top, which is the empty text
      */
-    ProjectIndex(Map<String, byte[]> files, List<String> importFolders) {
+    public ProjectIndex(Map<String, byte[]> files, List<String> importFolders) {
         this.importFolders = importFolders;
         files.forEach(this::add);
-        // Code may read a README, for example as a prompt.
-        files.forEach((path, bytes) -> {
-            if (isPython(path))
-                QUOTED_NAME.matcher(text(bytes)).results().forEach(name -> data.addAll(named(name.group(1))));
-        });
-        data.removeIf(ProjectIndex::isPython);
+        modules.values().stream()
+                .flatMap(List::stream)
+                .flatMap(statement -> statement.strings().stream())
+                .flatMap(text -> namedBy(text).stream())
+                .filter(path -> !isPython(path))
+                .forEach(data::add);
         var all = new TreeMap<String, String>();
         boolean isLarge = digests.size() + folders.size() > MAX_ENTRIES;
         if (!isLarge) {
@@ -67,13 +74,11 @@ public final class ProjectIndex {
         SortedMap<String, String> counted = unwatched();
         if (!isLarge) counted.keySet().retainAll(data);
         all.put(ProjectDigests.ALL_DATA, shorten(new HashInput().map(counted, HashInput::text)));
-        var code = new TreeMap<>(digests);
-        code.keySet().removeIf(path -> !isPython(path));
-        all.put(ProjectDigests.ALL_CODE, shorten(new HashInput().map(code, HashInput::text)));
         this.entries = all;
     }
 
     private void add(String path, byte[] bytes) {
+        boolean isAbout = isAboutTheProject(path, bytes);
         String folder = "";
         for (String name : path.split("/", 0)) {
             folders.computeIfAbsent(folder.isEmpty() ? "./" : folder, _ -> new TreeSet<>())
@@ -87,18 +92,28 @@ public final class ProjectIndex {
         byLastName
                 .computeIfAbsent(path.substring(path.lastIndexOf('/') + 1), _ -> new ArrayList<>())
                 .add(path);
-        digests.put(path, Digests.hex(Digests.sha256(bytes)).substring(0, DIGITS));
-        if (!isAboutTheProject(path, bytes)) data.add(path);
+        if (isPython(path)) {
+            List<Statement> statements = Statement.allOf(decode(bytes));
+            modules.put(path, statements);
+            digests.put(path, shorten(new HashInput().list(statements, (out, one) -> out.text(one.digest()))));
+        } else {
+            digests.put(path, Digests.hex(Digests.sha256(bytes)).substring(0, DIGITS));
+            if (!isAbout) data.add(path);
+        }
     }
 
     private static boolean isAboutTheProject(String path, byte[] bytes) {
         return ABOUT_THE_PROJECT.matcher(path).matches()
                 || (path.matches(".*\\.ya?ml")
-                        && WORKFLOW_KEY.matcher(text(bytes)).find());
+                        && WORKFLOW_KEY.matcher(decode(bytes)).find());
     }
 
-    private static String text(byte[] bytes) {
-        return new String(bytes, UTF_8).replaceFirst("^\uFEFF", "");
+    private static String decode(byte[] bytes) {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString().replaceFirst("^\uFEFF", "");
+        } catch (CharacterCodingException otherEncoding) {
+            return new String(bytes, ISO_8859_1);
+        }
     }
 
     private static String shorten(HashInput hash) {
@@ -109,8 +124,25 @@ public final class ProjectIndex {
         return path.endsWith(".py");
     }
 
+    /** @param target {@code module:name} */
+    public ReachedStatements reachedBy(String target) {
+        return reached.computeIfAbsent(target, _ -> new ReachedStatements(this, target));
+    }
+
+    /** The file of a module, and all that it may import. */
+    public Set<String> withImports(String path) {
+        var found = new TreeSet<>(Set.of(path));
+        for (var due = new ArrayDeque<>(found); !due.isEmpty(); ) {
+            String importer = due.remove();
+            for (Statement statement : statements(importer))
+                for (String module : statement.imports())
+                    findModules(module, importer).stream().filter(found::add).forEach(due::add);
+        }
+        return found;
+    }
+
     /** The files that count for work whose reads nobody watches: all but a README, workflow files and the like. */
-    SortedMap<String, String> unwatched() {
+    public SortedMap<String, String> unwatched() {
         var counted = new TreeMap<>(digests);
         counted.keySet().removeIf(path -> !isPython(path) && !data.contains(path));
         return counted;
@@ -132,29 +164,51 @@ public final class ProjectIndex {
 
     /** Whether an import may list this folder. */
     public boolean hasModules(String folder) {
-        return folder.equals("./") || modules().anyMatch(path -> path.startsWith(folder));
+        return folder.equals("./") || modules.keySet().stream().anyMatch(path -> path.startsWith(folder));
     }
 
-    Stream<String> modules() {
-        return digests.keySet().stream().filter(ProjectIndex::isPython);
+    String digest(String path) {
+        return digests.getOrDefault(path, "");
     }
 
-    /** The files with this name, in whichever folder they lie. */
-    public List<String> named(String name) {
-        return byLastName.getOrDefault(name, List.of());
+    List<Statement> statements(String path) {
+        return modules.getOrDefault(path, List.of());
     }
 
-    /** The digests of the files that an import of this module runs first: its own, and those of its packages. */
-    SortedMap<String, String> ofModule(String module) {
-        var found = new TreeMap<String, String>();
-        for (String root : importFolders) {
+    /** The files whose names stand in the text, in whichever folder they lie. */
+    List<String> namedBy(String text) {
+        return NAME_ENDS
+                .splitAsStream(text)
+                .filter(name -> name.contains("."))
+                .flatMap(name -> byLastName.getOrDefault(name, List.of()).stream())
+                .toList();
+    }
+
+    /**
+     * The files that an import of this module may run: its own, and those of its packages.
+     *
+     * @param importer the file with the import, from which a relative name begins
+     */
+    List<String> findModules(String module, String importer) {
+        String name = module.replaceFirst("^\\.+", "");
+        String base = importer;
+        for (int dots = module.length() - name.length(); dots > 0; dots--)
+            base = base.substring(0, Math.max(0, base.lastIndexOf('/')));
+        var found = new ArrayList<String>();
+        for (String root : module.startsWith(".") ? List.of(base) : importFolders) {
             String path = root;
-            for (String part : module.split("\\.", 0)) {
+            if (module.startsWith(".")) addModule(path, found);
+            for (String part : name.split("\\.", 0)) {
                 path = path.isEmpty() ? part : path + "/" + part;
-                for (String file : List.of(path + ".py", path + "/__init__.py"))
-                    if (digests.containsKey(file)) found.put(file, digests.get(file));
+                addModule(path, found);
             }
         }
         return found;
+    }
+
+    private void addModule(String path, List<String> found) {
+        Stream.of(path + ".py", path + "/__init__.py")
+                .filter(modules::containsKey)
+                .forEach(found::add);
     }
 }
