@@ -38,6 +38,9 @@ public interface CodeAnalysis {
      */
     List<StaticState.Use> describeStaticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around);
 
+    /** See {@link StaticState#initialisingOnly}. */
+    byte[] initialisingOnly(String field, byte[] classFile, ClassLoader loader);
+
     /** See {@link StaticState#reachedFrom}. */
     List<StaticState.Reached> reachedStatics(BodyCode code, StaticState.Program program);
 

@@ -11,15 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the static fields that a body uses, because each process of a cluster has its own.
  *
- * <p>Sessions send the values of the {@linkplain #reachedFrom reached} fields with tasks and actors. The warnings cover
- * the rest: a field that the body changes and other code reads, and a field that lasting work reads and other code
- * changes. They follow the body itself, the methods of the program that it calls, its lambdas, and the bodies that it
- * holds.
+ * <p>Sessions send or compare the values of the {@linkplain #reachedFrom reached} fields. The warnings cover what no
+ * value shows, such as a field that the body changes and other code reads. They follow the body itself, the methods of
+ * the program that it calls, its lambdas, and the bodies that it holds.
  *
  * <p>Cost: the first warning or refusal for each code reads the program's class files, which takes 1 ms or more.
  */
@@ -37,14 +37,16 @@ public final class StaticState {
      *
      * @param holder the name of the class that declares it
      * @param constant the first value, if it is {@link Start#CONSTANT}
-     * @param isFilled whether this code assigns the field or may add to it, as to a cache
+     * @param filled the fields that this code assigns or may add to, as to a cache: this one, and those of objects
+     * @param isPossible whether only reflection with computed names can lead to the field
      */
     public record Reached(
             String holder,
             String name,
             Start start,
             @Nullable Object constant,
-            boolean isFilled) {}
+            Set<String> filled,
+            boolean isPossible) {}
 
     /**
      * A use of a static field that can behave differently on a cluster.
@@ -58,8 +60,10 @@ public final class StaticState {
      * The classes of a program, by their internal names.
      *
      * @param known classes that have shown up so far. A call may reach the subclasses that they mention
+     * @param all lists all classes, which is slow. Only code that uses reflection needs them
      */
-    public record Program(ClassLoader loader, Predicate<String> isOwn, Collection<String> known) {}
+    public record Program(
+            ClassLoader loader, Predicate<String> isOwn, Collection<String> known, Supplier<Set<String>> all) {}
 
     /** The uses that were already reported, kept with the class that contains them. */
     private static final ClassValue<Set<String>> REPORTED = new ClassValue<>() {
@@ -95,6 +99,11 @@ public final class StaticState {
         return InstalledAnalysis.get().reachedStatics(type, program);
     }
 
+    /** The class file, without those statements of its initialiser that this field does not need. */
+    public static byte[] initialisingOnly(String field, byte[] classFile, ClassLoader loader) {
+        return InstalledAnalysis.get().initialisingOnly(field, classFile, loader);
+    }
+
     /**
      * Like {@link #warnOnce}, but works on a thread of the common pool. The submitting thread must call this, because its stack shows which classes belong to the program.
      *
@@ -106,10 +115,10 @@ public final class StaticState {
         return CompletableFuture.runAsync(() -> warnOnce(body, callers, counts, warning));
     }
 
-    /** Like {@link #warnSoon(Body, Predicate, Consumer)}, for all uses. */
+    /** Like {@link #warnSoon(Body, Predicate, Consumer)}, for the uses that sending a value does not make right. */
     @CanIgnoreReturnValue
     public static CompletableFuture<Void> warnSoon(Body body, Consumer<String> warning) {
-        return warnSoon(body, _ -> true, warning);
+        return warnSoon(body, use -> !use.isSent, warning);
     }
 
     private static List<Class<?>> callers() {
@@ -121,7 +130,7 @@ public final class StaticState {
 
     /** Reports each place in the source once, as long as its class is loaded. */
     public static void warnOnce(Body body, Consumer<String> warning) {
-        warnOnce(body, callers(), _ -> true, warning);
+        warnOnce(body, callers(), use -> !use.isSent, warning);
     }
 
     private static void warnOnce(
@@ -135,13 +144,8 @@ public final class StaticState {
 
     /** Throws {@code CAPTURE_STATIC_STATE} if the body, or a body that it holds, uses such a static field. */
     public static void refuse(Body body) {
-        refuse(body, _ -> true);
-    }
-
-    /** Like {@link #refuse(Body)}, for some of the uses. */
-    public static void refuse(Body body, Predicate<Use> counts) {
-        for (Use use : body.resolved().statics(callers())) if (counts.test(use)) throw exception(body, use.text);
-        forHeldBodies(body, inner -> refuse(inner, counts));
+        for (Use use : body.resolved().statics(callers())) if (!use.isSent) throw exception(body, use.text);
+        forHeldBodies(body, StaticState::refuse);
     }
 
     private static void forHeldBodies(Body body, Consumer<Body> check) {

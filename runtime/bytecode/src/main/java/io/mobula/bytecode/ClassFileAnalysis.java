@@ -47,6 +47,11 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     }
 
     @Override
+    public byte[] initialisingOnly(String field, byte[] classFile, ClassLoader loader) {
+        return ClassInitialiser.onlyFor(field, classFile, loader);
+    }
+
+    @Override
     public List<StaticState.Use> describeStaticUses(Class<?> owner, BodyCode code, Collection<Class<?>> around) {
         return StaticUseFinder.read(owner, code, around).stream()
                 .map(StaticUse::described)

@@ -2,11 +2,15 @@ package io.mobula.bytecode;
 
 import io.mobula.api.spi.ClassFiles;
 import io.mobula.bytecode.Instructions.Range;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -17,6 +21,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The static initialiser of a class, split into statements so that those for one field can be found. */
@@ -65,6 +70,46 @@ final class ClassInitialiser {
         return chosen.stream().mapToObj(i -> statements.get(i).range).toList();
     }
 
+    /** See {@link io.mobula.api.spi.StaticState#initialisingOnly}. */
+    static byte[] onlyFor(String field, byte[] classFile, ClassLoader loader) {
+        var files = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(
+                ClassHierarchyResolver.defaultResolver().orElse(ClassHierarchyResolver.ofResourceParsing(loader))));
+        ClassModel type = files.parse(classFile);
+        Optional<MethodModel> method = ClassFiles.method(type, "<clinit>", "()V");
+        if (method.isEmpty()) return classFile;
+        var initialiser = new ClassInitialiser(type, method.get());
+        Instructions code = initialiser.code;
+        BitSet kept = initialiser.instructionsFor(field);
+        int[] next = {0};
+        return files.transformClass(
+                type,
+                ClassTransform.transformingMethodBodies(
+                        each -> each.methodName().equalsString("<clinit>"), (out, element) -> {
+                            boolean isKept = switch (element) {
+                                case Instruction each -> kept.get(next[0]++) || each instanceof ReturnInstruction;
+                                case ExceptionCatch handler ->
+                                    kept.get(code.numberInFile(code.index(handler.tryStart())));
+                                default -> true;
+                            };
+                            if (isKept) out.with(element);
+                        }));
+    }
+
+    /** The instructions for this field, and for the fields that they read, by their numbers in the class file. */
+    private BitSet instructionsFor(String field) {
+        var kept = new BitSet();
+        var fields = new ArrayList<>(List.of(field));
+        for (int i = 0; i < fields.size(); i++) {
+            List<Range> ranges = statementsFor(fields.get(i));
+            for (Statement statement : statements) {
+                if (!ranges.contains(statement.range)) continue;
+                kept.set(code.numberInFile(statement.range.from()), code.numberInFile(statement.range.to() - 1) + 1);
+                for (String read : statement.reads) if (!fields.contains(read)) fields.add(read);
+            }
+        }
+        return kept;
+    }
+
     /** The statements that assign no field of this class, such as the call that registers it somewhere. */
     List<Range> otherStatements() {
         return statements.stream()
@@ -100,7 +145,7 @@ final class ClassInitialiser {
     }
 
     /** Whether the site creates a lambda like that of {@code forEach}, which probably runs at once. A body does not. */
-    static boolean isForTheJdk(InvokeDynamicInstruction site) {
+    private static boolean isForTheJdk(InvokeDynamicInstruction site) {
         return site.typeSymbol().returnType().packageName().equals("java.util.function");
     }
 

@@ -42,6 +42,9 @@ final class Instructions {
     }
 
     private final List<Instruction> all = new ArrayList<>();
+    /** The number that each instruction has in the class file, where none is left out. */
+    private final List<Integer> numbers = new ArrayList<>();
+
     private final Map<Label, Integer> labels = new HashMap<>();
     private final List<ExceptionCatch> handlers = new ArrayList<>();
 
@@ -58,6 +61,7 @@ final class Instructions {
                 default -> {}
             }
         }
+        for (int i = 0; i < all.size(); i++) numbers.add(i);
         for (int i = all.size() - 2; i >= 0; i--) {
             if (i + 1 < all.size()
                     && all.get(i) instanceof ConstantInstruction
@@ -69,6 +73,10 @@ final class Instructions {
 
     Instruction at(int index) {
         return all.get(index);
+    }
+
+    int numberInFile(int index) {
+        return numbers.get(index);
     }
 
     Range whole() {
@@ -141,6 +149,7 @@ final class Instructions {
 
     private void removePair(int first) {
         all.subList(first, first + 2).clear();
+        numbers.subList(first, first + 2).clear();
         labels.replaceAll((_, index) -> index <= first ? index : Math.max(first, index - 2));
     }
 

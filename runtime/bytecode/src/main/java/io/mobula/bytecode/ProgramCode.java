@@ -80,7 +80,6 @@ final class ProgramCode {
     private final String own;
     private final Map<String, Method> methods = new HashMap<>();
     private final Set<String> called = new HashSet<>();
-    private final PassedStatics passed = new PassedStatics();
 
     private ProgramCode(ClassFiles files, String own) {
         this.files = files;
@@ -107,29 +106,7 @@ final class ProgramCode {
                         && code.isOwn(type.asInternalName())
                         && seen.add(type.asInternalName())) waiting.add(type.asInternalName());
         }
-        for (StaticAccess change : code.passed.changes(code::target))
-            if (!code.onlyInitialises(change.method(), new HashSet<>()))
-                Objects.requireNonNull(code.methods.get(change.method()))
-                        .accesses
-                        .add(change);
         return code;
-    }
-
-    /** The method of the program that runs for a call, as far as that is certain. */
-    private String target(String call) {
-        if (!isOwn(call.substring(0, call.indexOf('.')))) return call;
-        String key = inherited(call);
-        Method method = methods.get(key);
-        return method == null || method.hasCode ? key : onlyImplementation(key).orElse(key);
-    }
-
-    /** Whether only class initialisers lead to the method, so that it runs in every process. */
-    private boolean onlyInitialises(String key, Set<String> seen) {
-        if (key.contains(".<clinit>") || !seen.add(key)) return true;
-        return called.contains(key)
-                && methods.entrySet().stream()
-                        .filter(caller -> caller.getValue().calls.contains(key))
-                        .allMatch(caller -> onlyInitialises(caller.getKey(), seen));
     }
 
     private static String internal(Class<?> type) {
@@ -153,7 +130,7 @@ final class ProgramCode {
                     && model.attributes().size() <= 1;
             model.code().ifPresent(code -> {
                 method.hasCode = true;
-                new StaticAccessFinder(key, this::changes, method.accesses::add, passed).read(code);
+                new StaticAccessFinder(key, this::changes, method.accesses::add).read(code);
                 for (CodeElement element : code) calls(element, method.calls);
             });
             called.addAll(method.calls);

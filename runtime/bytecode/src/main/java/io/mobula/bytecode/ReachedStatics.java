@@ -5,6 +5,7 @@ import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.spi.StaticState.Program;
 import io.mobula.api.spi.StaticState.Reached;
 import io.mobula.api.spi.StaticState.Start;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.FieldModel;
@@ -23,7 +24,6 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,17 +50,20 @@ final class ReachedStatics {
     private record VirtualCall(String owner, String name, String descriptor) {}
 
     private final ProgramClasses classes;
-    private final Collection<String> known;
+    private final Program program;
+    private final Reflection reflection = new Reflection();
     private final Set<MethodModel> reached = new HashSet<>();
     private final ArrayDeque<Method> waiting = new ArrayDeque<>();
     private final Set<ClassModel> read = new LinkedHashSet<>();
     private final Set<VirtualCall> virtualCalls = new LinkedHashSet<>();
     private final Set<Field> fields = new LinkedHashSet<>();
     private final Set<Field> filled = new HashSet<>();
+    /** The names of the instance fields that the reached code fills. */
+    private final Set<String> filledParts = new HashSet<>();
 
     private ReachedStatics(Program program) {
         this.classes = new ProgramClasses(new ClassFiles(program.loader()), program.isOwn());
-        this.known = program.known();
+        this.program = program;
     }
 
     static List<Reached> of(BodyCode code, Program program) {
@@ -80,8 +83,65 @@ final class ReachedStatics {
         do {
             while (!waiting.isEmpty()) read(waiting.remove());
             addOverrides();
+            addReflected();
         } while (!waiting.isEmpty());
-        return fields.stream().map(this::describe).toList();
+        var found = new ArrayList<Reached>();
+        for (Field field : fields) found.add(describe(field));
+        if (reflection.mayReachAnything())
+            for (ClassModel type : allClasses())
+                for (FieldModel field : type.fields())
+                    if (canChange(field) && !fields.contains(new Field(type, field)))
+                        found.add(describe(new Field(type, field)));
+        return found;
+    }
+
+    private List<ClassModel> allClasses() {
+        var names = new LinkedHashSet<>(program.all().get());
+        names.addAll(mentioned()); // the classes of a source file that the JVM has compiled are in no folder
+        return names.stream().flatMap(name -> classes.find(name).stream()).toList();
+    }
+
+    private void addReflected() {
+        for (String name : reflection.classes())
+            classes.find(name).filter(type -> !hasMain(type)).ifPresent(this::mayBeCreated);
+        if (!reflection.createsObjects() && !reflection.usesMembers()) return;
+        var wanted = new HashSet<>(reflection.classes());
+        for (VirtualCall call : virtualCalls) wanted.add(call.owner);
+        for (ClassModel type : allClasses()) {
+            String name = type.thisClass().asInternalName();
+            if (reflection.createsObjects()
+                    && !hasMain(type)
+                    && ancestors(name).stream().anyMatch(wanted::contains)) mayBeCreated(type);
+            if (!reflection.usesMembers()) continue;
+            Predicate<String> isUsed = reflection.usedMembers(type);
+            for (MethodModel method : type.methods())
+                if (isUsed.test(method.methodName().stringValue())) add(type, method);
+            for (FieldModel field : type.fields())
+                if (isUsed.test(field.fieldName().stringValue())) use(new Field(type, field));
+        }
+    }
+
+    /** The class that starts a program reads all its settings, and is hardly a plug-in or a bean. */
+    private static boolean hasMain(ClassModel type) {
+        return type.methods().stream().anyMatch(method -> method.methodName().equalsString("main"));
+    }
+
+    private void mayBeCreated(ClassModel type) {
+        for (ClassModel each : classes.withSupertypes(type.thisClass().asInternalName()))
+            for (MethodModel method : each.methods())
+                if (!method.flags().has(AccessFlag.STATIC) || isAnnotated(method)) add(each, method);
+    }
+
+    private static boolean isAnnotated(MethodModel method) {
+        return method.findAttribute(Attributes.runtimeVisibleAnnotations()).isPresent();
+    }
+
+    /** The class, its supertypes in the program, and the types of libraries that these extend. */
+    private Set<String> ancestors(String name) {
+        var names = new HashSet<>(Set.of(name));
+        for (ClassModel type : classes.withSupertypes(name)) names.addAll(supertypes(type));
+        names.removeAll(PLAIN_SUPERTYPES);
+        return names;
     }
 
     private void add(ClassModel type, MethodModel method) {
@@ -98,6 +158,8 @@ final class ReachedStatics {
                 virtualCalls.add(new VirtualCall(owner, name, descriptor));
             return;
         }
+        if (mayBeOverridden && !name.equals(ConstantDescs.INIT_NAME))
+            virtualCalls.add(new VirtualCall(owner, name, descriptor));
     }
 
     private static boolean canBeOverridden(ClassModel type, MethodModel method) {
@@ -110,18 +172,17 @@ final class ReachedStatics {
         return !method.flags().has(AccessFlag.STATIC) && !method.methodName().equalsString(ConstantDescs.INIT_NAME);
     }
 
-    /** Libraries can call those methods of a new object that they have declared. */
+    /** Libraries can call those methods of a new object that they have declared, or that have an annotation. */
     private void created(String type) {
-        boolean extendsLibrary = classes.withSupertypes(type).stream()
-                .flatMap(each -> supertypes(each).stream())
-                .anyMatch(name ->
-                        !PLAIN_SUPERTYPES.contains(name) && classes.find(name).isEmpty());
+        boolean extendsLibrary =
+                ancestors(type).stream().anyMatch(name -> classes.find(name).isEmpty());
         addInstanceMethods(
                 type,
-                method -> extendsLibrary
-                        ? method.flags().has(AccessFlag.PUBLIC)
-                                || method.flags().has(AccessFlag.PROTECTED)
-                        : OF_OBJECT.contains(method.methodName().stringValue()));
+                method -> isAnnotated(method)
+                        || (extendsLibrary
+                                ? method.flags().has(AccessFlag.PUBLIC)
+                                        || method.flags().has(AccessFlag.PROTECTED)
+                                : OF_OBJECT.contains(method.methodName().stringValue())));
     }
 
     private static List<String> supertypes(ClassModel type) {
@@ -137,27 +198,42 @@ final class ReachedStatics {
                 if (isInstanceMethod(method) && wanted.test(method)) add(type, method);
     }
 
-    /** The receiver of a call may be of any subclass that the reached or known classes mention. */
+    /**
+     * The receiver of a call may be of any subclass that the reached or known classes mention. For a library's type, such
+     * as {@code Runnable}, only the known classes count.
+     */
     private void addOverrides() {
         if (virtualCalls.isEmpty()) return;
-        for (String name : known) classes.find(name).ifPresent(read::add);
+        for (String name : mentioned()) {
+            if (classes.find(name).isEmpty()) continue;
+            Set<String> ancestors = ancestors(name);
+            boolean isHeld = program.known().contains(name)
+                    && !hasMain(classes.find(name).get());
+            for (VirtualCall call : virtualCalls)
+                if (ancestors.contains(call.owner)
+                        && (isHeld || classes.find(call.owner).isPresent()))
+                    call(name, call.name, call.descriptor, false);
+        }
+    }
+
+    private Set<String> mentioned() {
+        for (String name : program.known()) classes.find(name).ifPresent(read::add);
         Set<String> mentioned = new LinkedHashSet<>();
         for (ClassModel type : read)
             for (var constant : type.constantPool())
                 if (constant instanceof ClassEntry other) mentioned.add(other.asInternalName());
-        for (String name : mentioned)
-            for (ClassModel supertype : classes.withSupertypes(name))
-                for (VirtualCall call : virtualCalls)
-                    if (supertype.thisClass().name().equalsString(call.owner))
-                        call(name, call.name, call.descriptor, false);
+        return mentioned;
     }
 
     private void read(Method method) {
         read.add(method.type);
         if (method.model.code().isEmpty()) return;
         boolean initialises = method.model.methodName().equalsString(INITIALISER);
+        boolean configures = method.model.methodName().stringValue().matches("<.*|set[A-Z].*");
         var used = new ArrayList<Field>();
+        var parts = new ArrayList<String>();
         boolean fills = false;
+        reflection.read(method.model.code().get());
         for (CodeElement element : method.model.code().get()) {
             if (element instanceof InvokeInstruction call) {
                 String name = call.name().stringValue();
@@ -172,14 +248,23 @@ final class ReachedStatics {
                     used.add(field);
                     if (access.opcode() == Opcode.PUTSTATIC) filled.add(field);
                 });
+            } else if (element instanceof FieldInstruction access && !configures) {
+                if (access.opcode() == Opcode.PUTFIELD)
+                    filledParts.add(access.name().stringValue());
+                else if (!access.typeSymbol().isPrimitive())
+                    parts.add(access.name().stringValue());
             }
         }
+        if (fills) filledParts.addAll(parts);
         for (Field field : used) {
-            ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(initialiser -> add(field.type, initialiser));
-            if (!canChange(field.model)) continue;
-            fields.add(field);
+            use(field);
             if (fills && isFinal(field.model)) filled.add(field);
         }
+    }
+
+    private void use(Field field) {
+        ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(initialiser -> add(field.type, initialiser));
+        if (canChange(field.model)) fields.add(field);
     }
 
     private void call(DirectMethodHandleDesc handle) {
@@ -201,7 +286,8 @@ final class ReachedStatics {
     }
 
     private static boolean canChange(FieldModel field) {
-        if (field.flags().has(AccessFlag.SYNTHETIC)
+        if (!field.flags().has(AccessFlag.STATIC)
+                || field.flags().has(AccessFlag.SYNTHETIC)
                 || field.fieldName().stringValue().startsWith("$")) return false;
         return !isFinal(field)
                 || !(field.fieldTypeSymbol().isPrimitive()
@@ -240,11 +326,11 @@ final class ReachedStatics {
     }
 
     private Reached describe(Field field, Start start, @Nullable Object constant) {
-        return new Reached(
-                field.type.thisClass().asInternalName().replace('/', '.'),
-                field.model.fieldName().stringValue(),
-                start,
-                constant,
-                filled.contains(field));
+        String name = field.model.fieldName().stringValue();
+        var names = new HashSet<>(filledParts);
+        if (filled.contains(field)) names.add(name);
+        else names.remove(name);
+        String holder = field.type.thisClass().asInternalName().replace('/', '.');
+        return new Reached(holder, name, start, constant, names, !fields.contains(field));
     }
 }

@@ -13,18 +13,11 @@ record StaticAccess(String holder, String field, Kind kind, String method, int l
         ASSIGNS,
         /** Changes the object or the array that the static holds. */
         CHANGES,
-        /** Passes that object or array to a method of the program that changes it. */
-        CHANGES_BY_CALL,
         /** Takes the next number of a random generator. */
         DRAWS
     }
 
-    /** The place that a value on the operand stack was read from. */
-    sealed interface Origin {}
-
-    record Field(String holder, String name) implements Origin {}
-
-    record Parameter(String method, int slot) implements Origin {}
+    record Field(String holder, String name) {}
 
     static StaticAccess of(Field field, Kind kind, String method, int line) {
         return new StaticAccess(field.holder, field.name, kind, method, line);

@@ -1,12 +1,8 @@
 package io.mobula.bytecode;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.ClassFiles;
-import io.mobula.bytecode.PassedStatics.Argument;
 import io.mobula.bytecode.StaticAccess.Field;
 import io.mobula.bytecode.StaticAccess.Kind;
-import io.mobula.bytecode.StaticAccess.Origin;
-import io.mobula.bytecode.StaticAccess.Parameter;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
@@ -36,9 +32,7 @@ import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
-import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
-import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * field, for example {@code MAP.put(key, value)}.
  *
  * <p>To do so it simulates the operand stack and the local variables, and remembers which values came from a static
- * field or a parameter. It reads the code once, from start to end. Where several branches meet, it uses the values of
+ * field. It reads the code once, from start to end. Where several branches meet, it uses the values of
  * the branch that came first.
  */
 final class StaticAccessFinder {
@@ -66,10 +60,10 @@ final class StaticAccessFinder {
     /**
      * A value on the simulated stack.
      *
-     * @param origin the static field or the parameter that it came from, if any
+     * @param origin the static field that it came from, if any
      * @param wide whether it is a long or a double, which takes two slots
      */
-    private record Value(@Nullable Origin origin, boolean wide) {
+    private record Value(@Nullable Field origin, boolean wide) {
         static final Value PLAIN = new Value(null, false);
 
         static Value of(TypeKind kind) {
@@ -80,18 +74,16 @@ final class StaticAccessFinder {
     private final String method;
     private final Mutators mutators;
     private final Consumer<StaticAccess> found;
-    private final PassedStatics passed;
     private final Map<Label, List<Value>> atLabels = new HashMap<>();
     private final Map<Integer, Value> locals = new HashMap<>();
     private List<Value> stack = new ArrayList<>();
     private boolean reachable = true;
     private int line;
 
-    StaticAccessFinder(String method, Mutators mutators, Consumer<StaticAccess> found, PassedStatics passed) {
+    StaticAccessFinder(String method, Mutators mutators, Consumer<StaticAccess> found) {
         this.method = method;
         this.mutators = mutators;
         this.found = found;
-        this.passed = passed;
     }
 
     void read(Iterable<CodeElement> code) {
@@ -158,10 +150,9 @@ final class StaticAccessFinder {
         }
     }
 
-    /** A variable that has not been assigned is a parameter. */
     private Value local(LoadInstruction load) {
         if (load.typeKind() != TypeKind.REFERENCE) return Value.of(load.typeKind());
-        return locals.computeIfAbsent(load.slot(), slot -> new Value(new Parameter(method, slot), false));
+        return locals.getOrDefault(load.slot(), Value.PLAIN);
     }
 
     private void field(FieldInstruction field) {
@@ -187,50 +178,29 @@ final class StaticAccessFinder {
 
     private void call(InvokeInstruction call) {
         MethodTypeDesc type = call.typeSymbol();
-        boolean isOfTheJdk = ClassFiles.ofTheJdk(call.owner().asInternalName());
-        if (!isOfTheJdk) pass(type, ProgramCode.key(call), call.opcode() == Opcode.INVOKESTATIC ? 0 : 1);
         OptionalInt changed = ChangedArguments.indexIn(call);
         for (int index = type.parameterCount() - 1; index >= 0; index--) {
             Value argument = pop();
             if (changed.equals(OptionalInt.of(index))) tell(argument, Kind.CHANGES);
         }
-        Origin of = null;
+        Field of = null;
         if (call.opcode() != Opcode.INVOKESTATIC) {
             Value receiver = pop();
-            // In sum(a, b), a.add(b) may return a new object.
-            boolean mayOnlyCompute = receiver.origin instanceof Parameter
-                    && !isOfTheJdk
-                    && !type.returnType().equals(ConstantDescs.CD_void);
             if (RandomCalls.draws(call)) tell(receiver, Kind.DRAWS);
-            else if (!mayOnlyCompute && mutators.changes(call)) tell(receiver, Kind.CHANGES);
+            else if (mutators.changes(call)) tell(receiver, Kind.CHANGES);
             // MAP.get(key).add(value) changes what MAP holds.
             if (call.name().equalsString("get")) of = receiver.origin;
         }
         answer(type, of);
     }
 
-    /** Notes the arguments on top of the stack, which become the parameters of the callee from this slot on. */
-    private void pass(MethodTypeDesc type, String callee, int firstSlot) {
-        int slot = firstSlot;
-        for (int index = 0; index < type.parameterCount(); index++) {
-            int at = stack.size() - type.parameterCount() + index;
-            Origin origin = at < 0 ? null : stack.get(at).origin;
-            if (origin != null) passed.add(new Argument(origin, new Parameter(callee, slot), method, line));
-            slot += TypeKind.from(type.parameterType(index)).slotSize();
-        }
-    }
-
     private void dynamic(InvokeDynamicInstruction site) {
         MethodTypeDesc type = site.typeSymbol();
-        if (ClassInitialiser.isForTheJdk(site))
-            for (ConstantDesc argument : site.bootstrapArgs())
-                if (argument instanceof DirectMethodHandleDesc lambda
-                        && lambda.methodName().startsWith("lambda$")) pass(type, ProgramCode.key(lambda), 0);
         pop(type.parameterCount());
         answer(type, null);
     }
 
-    private void answer(MethodTypeDesc type, @Nullable Origin of) {
+    private void answer(MethodTypeDesc type, @Nullable Field of) {
         if (!type.returnType().equals(ConstantDescs.CD_void))
             push(new Value(of, TypeKind.from(type.returnType()).slotSize() == 2));
     }
@@ -307,7 +277,6 @@ final class StaticAccessFinder {
     }
 
     private void tell(Value value, Kind kind) {
-        if (value.origin instanceof Field field) found.accept(StaticAccess.of(field, kind, method, line));
-        if (value.origin instanceof Parameter parameter && kind == Kind.CHANGES) passed.addChanged(parameter);
+        if (value.origin != null) found.accept(StaticAccess.of(value.origin, kind, method, line));
     }
 }

@@ -98,11 +98,7 @@ final class StaticUseFinder {
         // A jshell variable is a static field, but its value travels with the body.
         if (JSHELL_WRAPPER.matcher(field.holder()).matches()) return Optional.empty();
         if (ProgramCode.any(others, Kind.ASSIGNS)) return use(here, Kind.READS, StaticUse.Kind.READS_ASSIGNABLE);
-        // A body that makes such a call too fills the static in its own process.
-        boolean onlyOthersFill =
-                ProgramCode.any(others, Kind.CHANGES_BY_CALL) && !ProgramCode.any(here, Kind.CHANGES_BY_CALL);
-        if (onlyOthersFill || ProgramCode.any(others, Kind.CHANGES))
-            return use(here, Kind.READS, StaticUse.Kind.READS_CHANGED);
+        if (ProgramCode.any(others, Kind.CHANGES)) return use(here, Kind.READS, StaticUse.Kind.READS_CHANGED);
         return Optional.empty();
     }
 

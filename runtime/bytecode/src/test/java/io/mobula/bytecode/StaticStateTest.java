@@ -70,13 +70,6 @@ class StaticStateTest {
     }
 
     @Test
-    void refusesReadsOfContentsThatTheProgramChangesThroughAnArgument() {
-        assertUse("reads Passed.RATES in line N, a static whose contents", Statics.Passed.readsRates());
-        assertUse("reads Passed.LIMITS in line N, a static whose contents", Statics.Passed.readsLimits());
-        assertPasses(Statics.Passed.readsTheRest());
-    }
-
-    @Test
     void followsAnInterfaceToItsOnlyImplementation() {
         assertUse("reads Statics.mutable in line N of Tree", Statics.readsThroughAnInterface());
         assertPasses(Statics.callsOneOfTwoImplementations());

@@ -75,69 +75,6 @@ public final class Statics {
         if (COUNT.get() > CONSTANT) throw new IllegalStateException(cached("a") + lazily());
     }
 
-    /** Statics that are arguments of the program's methods. */
-    static final class Passed {
-        static final Map<String, Long> RATES = new HashMap<>();
-        static final Map<String, Long> LIMITS = new HashMap<>();
-        static final Map<String, Long> DEFAULTS = new HashMap<>();
-        static final Map<String, Long> OF_EACH_PROCESS = new HashMap<>();
-        static final Amount ZERO = new Amount(0);
-
-        static {
-            initialise();
-        }
-
-        record Amount(int cents) {
-            Amount add(Amount other) {
-                return new Amount(cents + other.cents);
-            }
-        }
-
-        int run() {
-            load(RATES);
-            load(OF_EACH_PROCESS);
-            scale(2, DEFAULTS, LIMITS);
-            return twice(ZERO).cents() + sizeOfLoadedCopy(DEFAULTS);
-        }
-
-        static void initialise() {
-            load(DEFAULTS);
-        }
-
-        static void load(Map<String, Long> into) {
-            into.put("a", 5L);
-        }
-
-        void scale(long factor, Map<String, Long> from, Map<String, Long> into) {
-            from.forEach((key, value) -> into.put(key, factor * value));
-        }
-
-        static int sizeOfLoadedCopy(Map<String, Long> map) {
-            map = new HashMap<>(map);
-            load(map);
-            return map.size();
-        }
-
-        static Amount twice(Amount amount) {
-            return amount.add(amount);
-        }
-
-        static Task<Integer> readsRates() {
-            return () -> RATES.size();
-        }
-
-        static Task<Integer> readsLimits() {
-            return () -> LIMITS.size();
-        }
-
-        static Task<Integer> readsTheRest() {
-            return () -> {
-                load(OF_EACH_PROCESS);
-                return OF_EACH_PROCESS.size() + DEFAULTS.size() + ZERO.cents();
-            };
-        }
-    }
-
     static final class Elsewhere {
         static int width = 1;
 

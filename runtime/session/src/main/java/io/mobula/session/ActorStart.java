@@ -41,8 +41,7 @@ final class ActorStart {
         this.runtime = session.runtime();
         this.settings = settings;
         this.factory = factory;
-        if (settings.policy().detached()) runtime.warnings().checkLasting(factory);
-        else runtime.warnings().check(factory);
+        runtime.warnings().check(factory);
     }
 
     /**

@@ -38,8 +38,6 @@ public final class BodyWarnings {
     /** Bodies that were checked. */
     private final Set<BodyCode> seen = ConcurrentHashMap.newKeySet();
 
-    private final Set<BodyCode> seenLasting = ConcurrentHashMap.newKeySet();
-
     /** Bodies that share a random generator and were reported. */
     private final Set<BodyCode> sharing = ConcurrentHashMap.newKeySet();
 
@@ -47,23 +45,9 @@ public final class BodyWarnings {
     private final Queue<CompletableFuture<Void>> checks = new ConcurrentLinkedQueue<>();
 
     /** Checks the body's code if it is new, and its captures. */
-    void check(Body body) {
+    public void check(Body body) {
         if (seen.add(body.code())) begin(body);
         checkCaptures(body);
-    }
-
-    /** Like {@link #check}, for a body of lasting work, which gets none of the program's statics. */
-    public void checkLasting(Body body) {
-        if (RunningTask.current() == null && seenLasting.add(body.code())) beginLasting(body, body.held(), 0);
-        check(body);
-    }
-
-    private void beginLasting(Body body, @Nullable Object[] held, int depth) {
-        checks.add(StaticState.warnSoon(body, LOG::warn));
-        for (Object value : held) {
-            CapturedFunction inner = depth < MOST_DEPTH ? CapturedFunction.of(value) : null;
-            if (inner != null) beginLasting(inner.body(), inner.held(), depth + 1);
-        }
     }
 
     /** Checks only the captures: a library submits the same body around another function of the user's each time. */
@@ -98,7 +82,7 @@ public final class BodyWarnings {
      * values assigned by other tasks could differ, and users do not read the node's log for that.
      */
     private void begin(Body body) {
-        if (RunningTask.current() == null) checks.add(StaticState.warnSoon(body, use -> !use.isSent(), LOG::warn));
+        if (RunningTask.current() == null) checks.add(StaticState.warnSoon(body, LOG::warn));
     }
 
     /** Waits a moment for checks under way: a short program would end before their warnings. */

@@ -42,8 +42,7 @@ final class CallOptions {
         var key = new Key(body.code(), body.taskName(), caller.inherited());
         TaskOptions options = known.get(key);
         if (options == null) {
-            if (spec.detached()) caller.runtime().warnings().checkLasting(body);
-            else caller.runtime().warnings().check(body);
+            caller.runtime().warnings().check(body);
             if (known.size() >= MOST_KEPT) known.clear();
             options = make(key, body);
             known.put(key, options);

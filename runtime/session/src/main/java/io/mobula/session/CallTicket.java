@@ -3,6 +3,7 @@ package io.mobula.session;
 import io.mobula.api.error.ActorQueueFullException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.id.ProcessId;
 import io.mobula.process.Cell;
 import io.mobula.process.OutgoingCalls;
 import io.mobula.session.error.ActorNames;
@@ -31,6 +32,10 @@ record CallTicket(ActorSpec spec, OutgoingCalls calls, OutgoingCalls.Group lane,
             if (hasGroups()) calls.ended(call);
             if (!spec.detached()) actorHold.endUse();
         });
+    }
+
+    boolean mayOutlive(ProcessId job) {
+        return spec.detached() || !spec.job().equals(job);
     }
 
     private boolean hasGroups() {

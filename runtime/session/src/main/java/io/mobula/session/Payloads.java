@@ -68,6 +68,11 @@ public interface Payloads {
      */
     Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again);
 
+    /** Like {@link #prepare} and {@link #checkLasting}, for a call on an actor that is detached or another job's. */
+    default Prepared prepareLastingCall(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
+        return prepare(body, dependencies, result, again);
+    }
+
     /** Throws what {@link #prepare} would throw, for a body that travels as a value. */
     void check(Body body);
 

@@ -46,7 +46,10 @@ final class TaskSubmitter {
         }
         List<CellRef<?>> dependencies = Dependencies.of(body, launch.after(), runtime);
         boolean again = launch.options().retry().times() > 0;
-        Payloads.Prepared prepared = runtime.payloads().prepare(body, dependencies, cell, again);
+        Payloads.Prepared prepared =
+                launch.call().isPresent() && launch.call().get().mayOutlive(runtime.job())
+                        ? runtime.payloads().prepareLastingCall(body, dependencies, cell, again)
+                        : runtime.payloads().prepare(body, dependencies, cell, again);
         @Nullable Outcome[] known = known(dependencies, prepared.more());
         for (Outcome outcome : known) {
             if (!(outcome instanceof Outcome.Failed)) continue;

@@ -1,5 +1,6 @@
 package io.mobula.session;
 
+import com.acme.Changes;
 import com.acme.Settings;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -16,6 +17,11 @@ class SentStaticsTest {
             Settings.cachesAndHoldersStayOnTheNodes(mobula);
             Settings.processesKeepTheirOwnGenerators(mobula);
             Settings.lastingWorkRefusesAChangedValue(mobula);
+            Changes.objectsOfLibrariesHaveTheirSettings(mobula);
+            Changes.aLargeTableHasItsChanges(mobula);
+            Changes.reflectionSeesThem(mobula);
+            Changes.lastingWorkComparesWithTheInitialiser(mobula);
+            Changes.callsOnDetachedActorsRefuseAChangedValue(mobula);
             Settings.aValueThatCannotTravelIsRefused(mobula);
         }
     }

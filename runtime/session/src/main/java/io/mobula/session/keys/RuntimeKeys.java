@@ -37,7 +37,7 @@ public final class RuntimeKeys implements KeyService {
         session.checkOpen();
         Body body = Body.of(factory);
         session.runtime().payloads().checkLasting("The factory of the keys", body);
-        session.runtime().warnings().checkLasting(body);
+        session.runtime().warnings().check(body);
         new KeyDefiner(session, name(group)).define(group.type(), options, factory);
     }
 

@@ -11,6 +11,7 @@ import io.mobula.wire.value.ValueCodec;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** Reads the statics of the program that a body can use. It initialises no class. Thread safety: any thread. */
@@ -44,41 +47,73 @@ final class ProgramStatics {
     }
 
     /** @param roots the code of the body and of its lambdas, and then the classes of its objects */
-    Collection<StaticValue> read(Body body, List<Object> roots) {
+    Collection<StaticValue> read(Body body, List<Object> roots, SentStatics.Store store) {
         Map<String, StaticValue> values = null;
         for (Object root : roots) {
             for (Reached field : reachedFrom(root)) {
                 if (values == null) values = new LinkedHashMap<>();
+                if (field.isPossible()) continue;
                 for (WatchedPlace each : places(field)) {
                     try {
-                        Optional<StaticValue> value = each.read();
+                        Optional<StaticValue> value = each.read(store);
                         if (value.isPresent()) values.put(each.place.path(), value.get());
-                        else if (each.isLeft() && warned.add(each.place.path())) warnIfChanged(body, field);
+                        else warnIfLeft(body, field, each);
                     } catch (WatchedPlace.Unsent unsent) {
-                        if (!field.isFilled()) report(each.place, unsendable(body, each.place, unsent), root);
+                        if (!isFilled(field, each)) report(each.place, unsendable(body, each.place, unsent), root);
                     }
                 }
             }
         }
-        return values == null ? List.of() : values.values();
+        if (values == null) return List.of();
+        for (Object root : roots)
+            for (Reached field : reachedFrom(root)) if (field.isPossible()) refusePossible(body, field, values, root);
+        return values.values();
     }
 
-    /** Throws if lasting work would miss a change that the program has certainly made. */
-    void refuseChanged(String title, List<Object> roots) {
+    /** The value is not sent, because it may be a secret that the body never reads. */
+    private void refusePossible(Body body, Reached field, Map<String, StaticValue> sent, Object root) {
+        for (WatchedPlace each : places(field))
+            if (!sent.containsKey(each.place.path()) && each.isChanged())
+                report(
+                        each.place,
+                        body.facts().title() + " finds classes and their members by computed names, so it may read the"
+                                + " static " + each.place.title() + ", which the program has changed. Use an interface"
+                                + " or a constant name, or keep the value in a local variable",
+                        root);
+    }
+
+    /**
+     * Throws if lasting work would have another value in a static than this process.
+     *
+     * @param isOfProgram tells by its path whether a place has the program's value here
+     */
+    void refuseChanged(Supplier<String> title, Object work, List<Object> roots, Predicate<String> isOfProgram) {
+        roots.forEach(this::reachedFrom); // the search from a function needs the objects' classes
         for (Object root : roots)
             for (Reached field : reachedFrom(root))
                 for (WatchedPlace each : places(field)) {
-                    if (field.isFilled() || !each.isChanged()) continue;
-                    String message =
-                            title + " reads the static " + each.place.title() + ", which the program has changed."
-                                    + " Work that outlives the program would get the value of the initialiser."
-                                    + " Capture a local copy, or pass the value as input";
-                    report(each.place, message, root);
+                    if (isFilled(field, each) || !isOfProgram.test(each.place.path())) continue;
+                    if (each.isChanged())
+                        report(
+                                each.place,
+                                title.get() + (field.isPossible() ? " may read" : " reads") + " the static "
+                                        + each.place.title()
+                                        + ", whose value in the program is not the one that its initialiser gives."
+                                        + " Work that outlives the program would get the initialiser's."
+                                        + " Capture a local copy, or pass the value as input",
+                                root);
+                    else if (work instanceof Body body) warnIfLeft(body, field, each);
                 }
     }
 
-    /** Without the value to compare, only the program's code can show a change. */
-    private static void warnIfChanged(Body body, Reached field) {
+    private static boolean isFilled(Reached field, WatchedPlace watched) {
+        return field.filled().contains(field.name())
+                || field.filled().contains(watched.place.field().getName());
+    }
+
+    /** Without a value to compare, only the program's code can show a change. */
+    private void warnIfLeft(Body body, Reached field, WatchedPlace watched) {
+        if (!watched.isLeft() || !warned.add(watched.place.path())) return;
         var _ = StaticState.warnSoon(body, use -> use.field().equals(field.name()), LOG::warn);
     }
 
@@ -88,11 +123,16 @@ final class ProgramStatics {
                 + ". Capture a local copy, or create the object in the body or in the field's initialiser";
     }
 
-    /** Only warns for a captured object, because the body may call none of its methods. */
+    /** Only warns for a captured object that Mobula does not call, because the body may call none of its methods. */
     private void report(Place place, String message, Object root) {
         var refusal = new CaptureException(ErrorCode.CAPTURE_STATIC_STATE, message, null);
-        if (root instanceof BodyCode) throw refusal;
+        if (!(root instanceof Class<?> type) || isCalledByMobula(type)) throw refusal;
         if (warned.add(place.path())) LOG.warn(refusal.getMessage());
+    }
+
+    private static boolean isCalledByMobula(Class<?> type) {
+        return Arrays.stream(type.getInterfaces())
+                .anyMatch(each -> each.getName().startsWith("io.mobula.") && !StaticState.mayBeSent(each.getName()));
     }
 
     private List<Reached> reachedFrom(Object root) {
@@ -108,7 +148,7 @@ final class ProgramStatics {
         String type = root instanceof BodyCode code ? code.owner() : OwnClasses.internalName((Class<?>) root);
         // A new class may bring further implementations of the methods that earlier bodies call.
         if (own.contains(type) && knownClasses.add(type)) reached.clear();
-        var program = new StaticState.Program(loader, own::contains, knownClasses);
+        var program = new StaticState.Program(loader, own::contains, knownClasses, () -> own.list(knownClasses));
         List<Reached> found = root instanceof BodyCode code
                 ? StaticState.reachedFrom(code, program)
                 : StaticState.reachedFromObject(type, program);
@@ -129,11 +169,8 @@ final class ProgramStatics {
 
     private void addPlaces(Place place, Optional<Reached> field, int depth, List<WatchedPlace> found) {
         Object value = place.get();
-        if (!place.isFinal()
-                || (value != null
-                        && (Place.isContainer(value)
-                                || value.getClass().getPackageName().equals("java.util"))))
-            found.add(new WatchedPlace(place, field, codec, own));
+        if (!place.isFinal() || (value != null && Contents.canBeReplaced(value, own)))
+            found.add(new WatchedPlace(place, field, codec, new InitialValues(loader, own)));
         else if (value != null && depth < MAX_DEPTH && own.contains(OwnClasses.internalName(value.getClass())))
             for (Place part : place.parts()) addPlaces(part, Optional.empty(), depth + 1, found);
     }

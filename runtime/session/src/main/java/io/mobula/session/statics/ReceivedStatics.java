@@ -2,7 +2,7 @@ package io.mobula.session.statics;
 
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.api.error.MobulaException;
+import io.mobula.session.CellRef;
 import io.mobula.wire.value.Encoded;
 import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.ValueCodec;
@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the statics of a job's process the values that have come from the program. Thread safety: any thread. */
@@ -28,17 +27,30 @@ final class ReceivedStatics {
         return newest.values();
     }
 
+    boolean has(String path) {
+        return newest.containsKey(path);
+    }
+
     /** Does nothing if this process has had this version or a later one. */
-    void take(StaticValue sent) {
+    void take(StaticValue sent, SentStatics.Store store) {
         if (isKnown(sent)) return;
         Place place = Place.of(sent.path(), loader).orElse(null);
         if (place == null) return;
-        var _ = place.get(); // runs the initialiser, which may wait for other bodies, outside the lock
-        Object value = codec.decode(new Encoded(sent.bytes(), List.of()), RefsPort.NONE);
+        // Initialisers and refs may wait for other bodies, so they come before the lock.
+        var _ = place.get();
+        Object value = sent.value() instanceof byte[] bytes
+                ? codec.decode(new Encoded(bytes, List.of()), RefsPort.NONE)
+                : ((CellRef<?>) sent.value()).await();
         synchronized (this) {
             if (isKnown(sent)) return;
-            if (!isEqual(place.get(), value)) set(place, value);
-            newest.put(sent.path(), sent);
+            if (sent.value() instanceof CellRef<?> large) {
+                if (!hasChecksum(place.get(), sent.checksum())) set(place, large.get());
+                newest.put(
+                        sent.path(), new StaticValue(sent.path(), sent.version(), sent.checksum(), store.hold(large)));
+            } else {
+                set(place, value);
+                newest.put(sent.path(), sent);
+            }
         }
     }
 
@@ -47,21 +59,24 @@ final class ReceivedStatics {
         return known != null && known.version() >= sent.version();
     }
 
-    /** An equal object stays, with its identity and its transient fields. */
-    private boolean isEqual(@Nullable Object here, @Nullable Object sent) {
-        if (here == null || sent == null) return here == null && sent == null;
+    private boolean hasChecksum(@Nullable Object value, long checksum) {
         try {
-            return codec.digest(here, UnaryOperator.identity())
-                    .sha256()
-                    .equals(codec.digest(sent, UnaryOperator.identity()).sha256());
-        } catch (MobulaException incomparable) {
+            return codec.layOut(value, RefsPort.NONE).checksum() == checksum;
+        } catch (RuntimeException incomparable) {
             return false;
         }
     }
 
-    private static void set(Place place, @Nullable Object value) {
+    /** An equal object stays, with its identity and its transient fields. */
+    @SuppressWarnings("ReferenceEquality") // compares by identity
+    private void set(Place place, @Nullable Object sent) {
         try {
-            place.set(value);
+            Object value = sent != null && LibraryCopy.is(sent)
+                    ? new LibraryCopy(loader, codec).fromSent(sent, place.get())
+                    : sent;
+            if (value == place.get() || Contents.areEqual(place.get(), value, codec)) return;
+            if (place.isFinal()) Contents.replace(place.get(), value, codec);
+            else place.assign(value);
         } catch (UnsupportedOperationException | ClassCastException | IllegalArgumentException fixed) {
             throw new CaptureException(
                     ErrorCode.CAPTURE_STATIC_STATE,

@@ -1,5 +1,6 @@
 package io.mobula.session.statics;
 
+import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.StaticState;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,23 +24,32 @@ public final class SentStatics {
     /** The first element of the further value. */
     private static final String MARK = "\0io.mobula.statics";
 
+    /** Keeps large values as objects, so that each process fetches them at most once. */
+    public interface Store {
+        ObjectRef<?> put(Layout value, String name);
+
+        /** A ref that stays valid after the task that has brought it. */
+        ObjectRef<?> hold(ObjectRef<?> ref);
+    }
+
     private final ValueCodec codec;
     private final ReceivedStatics received;
-    /** Null outside the program. */
-    private final @Nullable ProgramStatics program;
+    private final ProgramStatics own;
+    private final boolean isProgram;
 
-    private SentStatics(ClassLoader loader, ValueCodec codec, @Nullable ProgramStatics program) {
+    private SentStatics(ClassLoader loader, ValueCodec codec, boolean isProgram) {
         this.codec = codec;
         this.received = new ReceivedStatics(loader, codec);
-        this.program = program;
+        this.own = new ProgramStatics(loader, codec);
+        this.isProgram = isProgram;
     }
 
     public static SentStatics ofProgram(ClassLoader loader, ValueCodec codec) {
-        return new SentStatics(loader, codec, new ProgramStatics(loader, codec));
+        return new SentStatics(loader, codec, true);
     }
 
     public static SentStatics ofHost(ClassLoader loader, ValueCodec codec) {
-        return new SentStatics(loader, codec, null);
+        return new SentStatics(loader, codec, false);
     }
 
     /**
@@ -48,20 +59,17 @@ public final class SentStatics {
      * @param captures the body's encoded values, which show the functions and objects that it holds
      * @param behindRefs the {@link #codeIn} the values that this process has put, and whose refs the body holds
      */
-    public Optional<@Nullable Object[]> addTo(Body body, Layout captures, List<Object> behindRefs) {
-        // jshell's variables are statics too, but they travel with its snippets.
-        if (codec.carriesSnippets() || (program == null && received.all().isEmpty())) return Optional.empty();
-        var roots = new ArrayList<Object>(2);
-        if (StaticState.mayBeSent(body.code().owner())) roots.add(body.code());
-        roots.addAll(codeIn(captures));
+    public Optional<@Nullable Object[]> addTo(Body body, Layout captures, List<Object> behindRefs, Store store) {
+        if (!hasAny()) return Optional.empty();
+        List<Object> roots = roots(body, captures);
         roots.addAll(behindRefs);
         if (roots.isEmpty()) return Optional.empty();
-        Collection<StaticValue> values = program == null ? received.all() : program.read(body, roots);
+        Collection<StaticValue> values = isProgram ? own.read(body, roots, store) : received.all();
         if (values.isEmpty()) return Optional.empty();
 
         // Setting a field runs the initialiser of its class, which may read the numbers and texts of other classes.
         var sorted = new ArrayList<>(values);
-        sorted.sort(Comparator.comparingInt(value -> value.bytes().length));
+        sorted.sort(Comparator.comparingInt(StaticValue::sortedSize));
         List<Object> parts = new ArrayList<>(List.of(MARK));
         for (StaticValue value : sorted) parts.add(value.toParts());
         @Nullable Object[] all = Arrays.copyOf(body.captured(), body.captured().length + 1, Object[].class);
@@ -69,18 +77,30 @@ public final class SentStatics {
         return Optional.of(all);
     }
 
-    /** Whether this process is the program. */
-    public boolean isOfProgram() {
-        return program != null && !codec.carriesSnippets();
+    /** Whether this process can have values of the program. jshell's variables travel with its snippets instead. */
+    public boolean hasAny() {
+        return !codec.carriesSnippets() && (isProgram || !received.all().isEmpty());
     }
 
     /**
      * Throws {@code CAPTURE_STATIC_STATE} if the program has changed a static that lasting work reads.
      *
-     * @param roots the {@link #codeIn} the work
+     * @param work a {@link Body}, or a value that holds functions
+     * @param held the encoded captures of the body, or the encoded value
      */
-    public void refuseChanged(String title, List<Object> roots) {
-        if (program != null) program.refuseChanged(title, roots);
+    public void refuseChanged(Supplier<String> title, Object work, Layout held) {
+        if (hasAny()) own.refuseChanged(title, work, roots(work, held), path -> isProgram || received.has(path));
+    }
+
+    private static List<Object> roots(Object work, Layout held) {
+        var roots = new ArrayList<Object>(2);
+        if (work instanceof Body body) {
+            if (StaticState.mayBeSent(body.code().owner())) roots.add(body.code());
+            for (Object value : body.held())
+                if (value instanceof Class<?> type && StaticState.mayBeSent(type.getName())) roots.add(type);
+        }
+        roots.addAll(codeIn(held));
+        return roots;
     }
 
     /** The code of the program's lambdas in a value, and the classes of its objects. */
@@ -92,10 +112,10 @@ public final class SentStatics {
     }
 
     /** Sets the statics that came with these values, and returns the body's own values. */
-    public @Nullable Object[] takeFrom(@Nullable Object[] values) {
+    public @Nullable Object[] takeFrom(@Nullable Object[] values, Store store) {
         if (!hasStatics(values)) return values;
         var parts = (Object[]) Objects.requireNonNull(values[values.length - 1]);
-        for (int i = 1; i < parts.length; i++) received.take(StaticValue.of((Object[]) parts[i]));
+        for (int i = 1; i < parts.length; i++) received.take(StaticValue.of((Object[]) parts[i]), store);
         return dropFrom(values);
     }
 

@@ -1,8 +1,8 @@
 package io.mobula.session.value;
 
+import io.mobula.api.ObjectRef;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.Body;
-import io.mobula.api.spi.StaticState;
 import io.mobula.code.CallerLoader;
 import io.mobula.session.CellRef;
 import io.mobula.session.CountedHandle;
@@ -15,12 +15,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which bodies carry the program's {@link SentStatics} among their captured values. */
-record CapturedStatics(EncodedPayloads.Code code) {
+record CapturedStatics(EncodedPayloads payloads, EncodedPayloads.Code code) implements SentStatics.Store {
     /** Encodes the captures again, with the program's statics; empty if the body needs none. */
     Optional<Layout> addTo(Body body, Layout captures, RefPorts.Encoding port) {
         List<Object> behindRefs = port.kept.isEmpty() ? List.of() : new ArrayList<>(0);
         for (CountedHandle kept : port.kept) if (kept instanceof CellRef<?> ref) behindRefs.addAll(ref.cell.heldCode);
-        Optional<@Nullable Object[]> all = code.statics().addTo(body, captures, behindRefs);
+        Optional<@Nullable Object[]> all = code.statics().addTo(body, captures, behindRefs, this);
         return all.isEmpty() ? Optional.empty() : Optional.of(code.codec().layOutAll(all.get(), port));
     }
 
@@ -30,20 +30,28 @@ record CapturedStatics(EncodedPayloads.Code code) {
         RunningTask.Actor actor = running.actor();
         return actor != null && (actor.spec().detached() || code.loader() instanceof CallerLoader)
                 ? SentStatics.dropFrom(values)
-                : code.statics().takeFrom(values);
+                : code.statics().takeFrom(values, this);
     }
 
     /** Throws if lasting work would miss a static that the program has changed. */
     void checkLasting(String title, Object work, RefPorts.Encoding port) {
-        if (!code.statics().isOfProgram()) return;
-        var roots = new ArrayList<Object>();
-        if (work instanceof Body body && StaticState.mayBeSent(body.code().owner())) roots.add(body.code());
+        if (!code.statics().hasAny()) return;
+        Layout held;
         try {
-            Layout held = code.codec().layOut(work instanceof Body body ? body.captured() : work, port);
-            roots.addAll(SentStatics.codeIn(held));
+            held = code.codec().layOut(work instanceof Body body ? body.captured() : work, port);
         } catch (MobulaException | IllegalArgumentException | IllegalStateException unsendable) {
             return; // saving the work reports this
         }
-        code.statics().refuseChanged(title, roots);
+        code.statics().refuseChanged(() -> title, work, held);
+    }
+
+    @Override
+    public ObjectRef<?> put(Layout value, String name) {
+        return payloads.putCaptures(value, name);
+    }
+
+    @Override
+    public ObjectRef<?> hold(ObjectRef<?> ref) {
+        return new RefPorts.UserValue(payloads.runtime().root()).resolve(((CellRef<?>) ref).cell.key());
     }
 }

@@ -83,7 +83,7 @@ public final class EncodedPayloads implements Payloads {
 
     public EncodedPayloads(Code code, StoredValues store, long inlineLimitBytes) {
         this.code = code;
-        this.statics = new CapturedStatics(code);
+        this.statics = new CapturedStatics(this, code);
         this.isolation = new Isolation(code.loader);
         this.bodies = new BodyLoader(code.loader);
         this.exceptions = new ExceptionCodec(code.codec);
@@ -122,7 +122,19 @@ public final class EncodedPayloads implements Payloads {
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
         var port = new RefPorts.Encoding(runtime());
         Layout own = lay(body, port);
-        Layout captures = statics.addTo(body, own, port).orElse(own);
+        return prepare(body, statics.addTo(body, own, port).orElse(own), dependencies, port, result);
+    }
+
+    @Override
+    public Prepared prepareLastingCall(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
+        var port = new RefPorts.Encoding(runtime());
+        Layout captures = lay(body, port);
+        code.statics.refuseChanged(() -> "The call " + result.name(), body, captures);
+        return prepare(body, captures, dependencies, port, result);
+    }
+
+    private Prepared prepare(
+            Body body, Layout captures, List<CellRef<?>> dependencies, RefPorts.Encoding port, Cell result) {
         var dependencyRefs = new ArrayList<RefKey>(dependencies.size());
         for (CellRef<?> dependency : dependencies) dependencyRefs.add(port.export(dependency));
         if (captures.sizeBytes() > inlineLimitBytes) return stored(body, captures, dependencyRefs, port, result);

@@ -63,8 +63,14 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
-        StaticState.refuse(body, use -> !use.isSent());
+        StaticState.refuse(body);
         return here().prepare(body, dependencies, result, again);
+    }
+
+    @Override
+    public Prepared prepareLastingCall(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
+        StaticState.refuse(body);
+        return here().prepareLastingCall(body, dependencies, result, again);
     }
 
     @Override
@@ -119,7 +125,7 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public void check(Body body) {
-        StaticState.refuse(body, use -> !use.isSent());
+        StaticState.refuse(body);
         here().check(body);
     }
 
@@ -135,7 +141,7 @@ public record StrictPayloads(Payloads program, Payloads tasks) implements Payloa
 
     @Override
     public Creation creation(Body factory, String name) {
-        StaticState.refuse(factory, use -> !use.isSent());
+        StaticState.refuse(factory);
         return here().creation(factory, name);
     }
 

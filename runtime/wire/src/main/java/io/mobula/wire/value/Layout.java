@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,17 @@ public final class Layout {
 
     public long sizeBytes() {
         return sink.size();
+    }
+
+    /** Two different checksums of the bytes, with 32 bits each. */
+    public long checksum() {
+        var first = new CRC32C();
+        var second = new CRC32();
+        sink.forEachPiece(piece -> {
+            first.update(piece.duplicate());
+            second.update(piece);
+        });
+        return first.getValue() << Integer.SIZE | second.getValue();
     }
 
     /** The refs inside the value, each once, in order of first appearance. */
