@@ -302,6 +302,26 @@ def test_a_library_or_a_child_process_that_uses_a_path_which_has_stayed_behind_f
 
 
 @on_cluster
+def test_a_step_writes_to_an_ignored_folder_and_lists_its_own_subfolder(run):
+    script = """
+        import os, pathlib, mobula
+
+        def save():
+            os.makedirs("data/new")
+            pathlib.Path("data", "new", "model").write_text("1")
+            return os.listdir("data/new")
+
+        @mobula.workflow
+        def keeps_models(w: mobula.Steps, _: int) -> list[str]:
+            return w.task("save", save)
+
+        print(mobula.start(keeps_models, 0).result(), os.listdir("data/new"))
+    """
+    ended = run({"scripts/main.py": script}, "copy")
+    assert ended.stdout == "['model'] ['model']\n", ended.stderr
+
+
+@on_cluster
 def test_output_and_errors_of_a_copy_have_the_programs_paths(run):
     script = """import joblib, mobula, os
 def show(name):

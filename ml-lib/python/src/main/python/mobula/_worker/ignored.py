@@ -101,7 +101,7 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
         searches = is_inside and event != "open" and (event not in _LISTINGS or _is_called_by_project(sys._getframe(1)))
         if is_missing and is_beside and not _remedy and _holds_code(folder, names[:-1]):
             _note_gap(path)
-        elif is_missing or (searches and _is_empty_stand_in(folder + path)):
+        elif is_missing or (searches and not _is_watched(folder) and _is_empty_stand_in(folder + path)):
             raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
 
 
@@ -174,6 +174,11 @@ def _list_with_ignored_files(plain: Callable[[Any], list[Any]], path: Any = None
 def _advice(path: str) -> str:
     lines = f"In .mobulaignore, the line !/{path} sends it, and the line /{path} lets the code run without it"
     return f". {lines}. {_remedy}" if _remedy else f" because Git ignores it or it may be private. {lines}"
+
+
+def _is_watched(top: str) -> bool:
+    """Whether Java watches the ignored folders, and so would blame the work for our listing. See `OwnListings`."""
+    return os.path.isdir(f"{top}../listings")
 
 
 def _is_empty_stand_in(folder: str) -> bool:

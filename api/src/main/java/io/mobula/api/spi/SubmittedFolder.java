@@ -58,8 +58,9 @@ public record SubmittedFolder(Path path) {
     /**
      * @param home has a script {@code start}, which runs its arguments in the project
      * @param top the project on the node
+     * @param lacksPaths whether that is a copy without some of the user's paths
      */
-    public record Staged(String home, String top) {}
+    public record Staged(String home, String top, boolean lacksPaths) {}
 
     /**
      * The things that have stayed with the user for lack of consent. {@code mobula._worker.submitted} also reads their file.
@@ -72,12 +73,16 @@ public record SubmittedFolder(Path path) {
 
         /** Empty unless this folder is the project of a submitted script that lacks something. */
         public static Optional<Withheld> from(Path top) throws IOException {
-            Path file = top.resolveSibling(WITHHELD);
-            if (around(top).isEmpty() || !Files.exists(file)) return Optional.empty();
-            List<String> items = List.of(Files.readString(file).split("\0", -1));
+            boolean isListed = around(top).isPresent() && Files.exists(top.resolveSibling(WITHHELD));
+            return isListed ? Optional.of(read(top)) : Optional.empty();
+        }
+
+        /** For a folder that is known to be such a project. */
+        public static Withheld read(Path top) throws IOException {
+            List<String> items =
+                    List.of(Files.readString(top.resolveSibling(WITHHELD)).split("\0", -1));
             int gap = items.indexOf("");
-            return Optional.of(
-                    new Withheld(items.subList(1, gap), items.subList(gap + 1, items.size()), items.getFirst()));
+            return new Withheld(items.subList(1, gap), items.subList(gap + 1, items.size()), items.getFirst());
         }
 
         /** The first line of the job's log, or an empty text. Java's own error for a missing file cannot name the cause. */
@@ -132,7 +137,7 @@ public record SubmittedFolder(Path path) {
                     .map(variable -> ShellWords.quote(variable.getKey() + "=" + variable.getValue()))
                     .collect(Collectors.joining(" "));
             Files.writeString(home.resolve("start"), startScript(working, exports, withheld.note()));
-            return new Staged(home.toString(), top.toString());
+            return new Staged(home.toString(), top.toString(), program.copy().isPresent() && !withheld.paths.isEmpty());
         }
     }
 
@@ -317,13 +322,18 @@ public record SubmittedFolder(Path path) {
     private static List<Path> files(Path folder) throws IOException {
         return entries(folder).stream()
                 .filter(entry -> !Files.isDirectory(entry, NOFOLLOW_LINKS)
+                        && !ProgramFiles.isPlaceholder(entry)
                         && !entry.resolveSibling("").endsWith("__pycache__"))
                 .toList();
     }
 
     private static List<Path> entries(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.sorted().toList();
+        var all = new ArrayList<>(List.of(folder));
+        if (!Files.isDirectory(folder, NOFOLLOW_LINKS) || ProgramFiles.isPlaceholder(folder)) return all;
+        OwnListings.announce(folder);
+        try (Stream<Path> inner = Files.list(folder)) {
+            for (Path entry : inner.sorted().toList()) all.addAll(entries(entry));
         }
+        return all;
     }
 }

@@ -369,6 +369,27 @@ class ProgramsOnHostsProcessIT {
                         "rm .mobulaproject; COLOUR=red mobula submit shy.py | tee /dev/stderr | grep -E '^(found|refused)'"));
     }
 
+    @Test
+    void aSubmittedJavaScriptWritesToAnIgnoredFolderAndStopsWhenItListsIt() throws IOException {
+        saveData("coy");
+        lab.save("coy/Coy.java", """
+                import io.mobula.api.Mobula;
+
+                static void main() throws Exception {
+                    Files.writeString(Path.of("data/main"), "1");
+                    try (Mobula mobula = Mobula.connect()) {
+                        for (String host : List.of("a", "b"))
+                            mobula.task().onNode(host).submit(() -> Files.copy(Path.of("data/main"), Path.of("data", host)).toString()).get();
+                    }
+                    new File("data").list();
+                    Thread.sleep(600_000);
+                }
+                """);
+
+        lab.fails("cd coy; rm .mobulaproject; mobula submit Coy.java", "The job has used data/, which was not sent");
+        assertEquals("111 2 3", outputOf("coy", "cat data/a data/b data/sales.csv"));
+    }
+
     private static void saveData(String project) throws IOException {
         lab.save(project + "/.gitignore", "data/\nresults/\n");
         lab.save(project + "/.mobulaproject", CONSENT);

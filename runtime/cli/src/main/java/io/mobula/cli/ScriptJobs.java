@@ -44,11 +44,10 @@ import java.util.stream.Stream;
 /** Sends the project of a Python script or a Java source file to the node of its job, and fetches its changes (ADR 14). */
 record ScriptJobs(TargetOption cluster, Console console) {
     private static final int MAX_SHOWN_PATHS = 10;
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+    private static final String GUARD = "io.mobula.folders.GuardedScript";
     private static final List<String> JAVA = List.of(
-            "java",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-D" + ThisProgram.IS_LAUNCHED + "=true");
+            "java", NATIVE_ACCESS, "--sun-misc-unsafe-memory-access=allow", "-D" + ThisProgram.IS_LAUNCHED + "=true");
 
     static boolean isScript(Path program) {
         return isPython(program) || program.toString().endsWith(".java");
@@ -97,8 +96,9 @@ record ScriptJobs(TargetOption cluster, Console console) {
                         ? staged.top() + word.substring(top.toString().length())
                         : word)
                 .forEach(words::add);
-        String command = "exec sh " + ShellWords.quote(staged.home() + "/start") + " "
-                + words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
+        words.addAll(0, List.of("sh", staged.home() + "/start"));
+        if (staged.lacksPaths()) words.addAll(0, List.of("java", NATIVE_ACCESS, "-Xmx256m", GUARD, staged.top()));
+        String command = "exec " + words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
         String name = request.name()
                 .orElseGet(() -> JobNames.from(script.getFileName().toString().replaceFirst("\\.\\w+$", "")));
         return jobs.submit(

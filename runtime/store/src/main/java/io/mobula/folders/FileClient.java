@@ -4,9 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
 import io.mobula.api.spi.CollectedFiles;
-import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.JavaSettings;
-import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.SubmittedFolder;
 import io.mobula.code.Blob;
@@ -32,7 +30,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An executor's side of the files of one program. Thread safety: any thread. */
@@ -121,6 +118,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     private void useOriginal() throws IOException {
         if (!Files.isDirectory(workingFolder())) throw new IOException(workingFolder() + " is gone");
+        GuardedScript.deleteLeftOver(original, withheld);
         for (String name : welcome.getOtherFoldersList()) if (!name.equals(INSTALLATION)) others.put(name, name);
         if (isLate && kept.find(link.program()).isEmpty()) keep();
         stateOfCopies = Optional.of(kept.stateOfCopies(link.program()));
@@ -153,7 +151,7 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         } catch (IOException failure) {
             throw Keeper.findAll(link).isEmpty() ? failure : new NotCopiedException(failure);
         }
-        own.resume(withheld);
+        own.resume();
     }
 
     private void fillFromKeepers(FolderCopy own) throws IOException {
@@ -174,7 +172,8 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
         String key = user + "\0" + original;
         kept.forgetEnded();
         Optional<FileCache.Slot> reserved = cache.takeAgain(key, kept.fileOf(link.program()));
-        var opened = new FolderCopy(job(), cache, key, reserved.isPresent() ? reserved.get() : cache.take(key));
+        var opened =
+                new FolderCopy(job(), cache, key, reserved.isPresent() ? reserved.get() : cache.take(key), withheld);
         copy = Optional.of(opened);
         local = Optional.of(opened);
         served.add(opened.index);
@@ -186,7 +185,8 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
                 link,
                 versions,
                 SavedChanges.ofFolder(storage, welcome.getUser(), original).ofJob(link.program(), welcome.getStart()),
-                welcome.getNode());
+                welcome.getNode(),
+                remedy());
     }
 
     /** After the program's end, a new node may make the first copy at any time. */
@@ -277,16 +277,12 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public void refuseWithheldUse(long usesBefore, @Nullable Throwable thrown) {
+        copy.ifPresent(FolderCopy::judgeListings);
         if (countWithheldUses() == usesBefore) return;
         FolderCopy own = copy.orElseThrow();
         own.distrustChanges();
-        String path = PrintableText.of(own.placeholderUses().lastPath());
-        throw new JobException(
-                ErrorCode.FILES_NOT_SENT,
-                "Work on " + welcome.getNode() + " has used " + path + ", which was not sent. In "
-                        + IgnoreRules.OWN_FILE + ", the line !/" + path + " sends it, and the line /" + path
-                        + " lets the work run without it. " + remedy(),
-                thrown);
+        String message = "Work on " + welcome.getNode() + own.placeholderUses().describe(remedy());
+        throw new JobException(ErrorCode.FILES_NOT_SENT, message, thrown);
     }
 
     @Override
@@ -311,10 +307,8 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
 
     @Override
     public List<String> withheld() {
-        return Stream.concat(withheld.stream(), copy.map(FolderCopy::withheld).orElse(List.of()).stream())
-                .sorted()
-                .distinct()
-                .toList();
+        return copy.map(FolderCopy::withheld)
+                .orElseGet(() -> withheld.stream().sorted().toList());
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An executor's copy of the program's folder. */
@@ -36,8 +36,9 @@ final class FolderCopy implements LocalFolder {
     /**
      * @param saved the changes of this job in the journal
      * @param node the name of this node
+     * @param remedy says how to send withheld paths
      */
-    record Job(ProgramLink link, FileVersions versions, SavedChanges saved, String node) {}
+    record Job(ProgramLink link, FileVersions versions, SavedChanges saved, String node, String remedy) {}
 
     final FolderIndex index;
     final FileCache.Slot slot;
@@ -76,8 +77,8 @@ final class FolderCopy implements LocalFolder {
     /** Whether the copy lacks a change of that version, because work uses the file. */
     private volatile boolean isBlocked;
 
-    /** The withheld paths, if they are not known from the program's listings. */
-    private volatile List<String> keptWithheld = List.of();
+    /** The withheld paths that no listing has: those of a submitted script, or of a program that has ended. */
+    private final Set<String> knownWithheld;
 
     /** Whether work that has used a placeholder has just failed. */
     private final AtomicBoolean hasRefused = new AtomicBoolean();
@@ -89,7 +90,9 @@ final class FolderCopy implements LocalFolder {
     private volatile boolean isFilled;
 
     /** @param key names the program's folder among all that this machine may get */
-    FolderCopy(Job job, FileCache cache, String key, FileCache.Slot slot) throws IOException {
+    FolderCopy(Job job, FileCache cache, String key, FileCache.Slot slot, Set<String> knownWithheld)
+            throws IOException {
+        this.knownWithheld = knownWithheld;
         link = job.link;
         versions = job.versions;
         node = job.node;
@@ -106,7 +109,7 @@ final class FolderCopy implements LocalFolder {
             slot.close();
             throw failure;
         }
-        placeholders = new Placeholders(index.root(), watch);
+        placeholders = new Placeholders(index.root(), watch, job.remedy, FolderWatch.isOnLinux());
         successor = new EndedProgram(job.saved, index, job.node);
         program = new RunningProgram(link, index, successor, logs::isKeptOpen);
         authority = program;
@@ -146,9 +149,8 @@ final class FolderCopy implements LocalFolder {
     }
 
     /** Continues a copy after the end of its program. It may have changes that its last executor could not save. */
-    void resume(Collection<String> withheld) throws IOException {
-        keptWithheld = List.copyOf(withheld);
-        placeholders.match(keptWithheld);
+    void resume() throws IOException {
+        placeholders.match(withheld());
         watch.suspect("");
         isFilled = true;
         await(Long.MAX_VALUE);
@@ -162,7 +164,10 @@ final class FolderCopy implements LocalFolder {
     }
 
     List<String> withheld() {
-        return keptWithheld.isEmpty() ? program.withheld() : keptWithheld;
+        return Stream.concat(knownWithheld.stream(), program.withheld().stream())
+                .sorted()
+                .distinct()
+                .toList();
     }
 
     Placeholders.Uses placeholderUses() {
@@ -180,11 +185,33 @@ final class FolderCopy implements LocalFolder {
         run(() -> {
             if (!lacks(wanted)) return;
             returnChanges(this::isDue);
-            var check = new Check();
-            reached(changes.pull(check));
-            placeholders.match(withheld());
-            isBlocked = check.hasBlocked;
+            pull();
         });
+    }
+
+    private void pull() throws IOException {
+        var check = new Check();
+        reached(changes.pull(check));
+        isBlocked = check.hasBlocked;
+        placeholders.match(withheld());
+    }
+
+    /** Finds out whether the subfolders that work has listed in a withheld folder have more files in the program's. */
+    void judgeListings() {
+        if (placeholders.hasDoubtfulListings() && !worker.isClosed()) run(this::fetchListedNames);
+    }
+
+    /** The program sends the names in a folder when it gets that folder. All other changes wait for the verdict. */
+    private void fetchListedNames() throws IOException {
+        Set<String> listed = placeholders.doubtfulListings();
+        if (!listed.isEmpty() && authority == program) {
+            var _ = watch.news();
+            Map<String, IndexedFile> folders = changesAt(listed);
+            folders.values().removeIf(one -> one.getEntry().getKind() != FileKind.FOLDER);
+            var _ = commit(folders, false);
+            pull();
+        }
+        placeholders.judge(listed);
     }
 
     @Override
@@ -281,6 +308,7 @@ final class FolderCopy implements LocalFolder {
         // Somebody who empties the cache must not thereby delete the user's files.
         if (!Files.exists(slot.index()))
             throw new IOException("its copy " + slot.folder() + " was deleted. Start the program again");
+        fetchListedNames();
         long news = watch.news();
         long uses = placeholders.uses().count();
         boolean mayBeWrong = hasRefused.getAndSet(false) || uses > usesBeforeReturn;

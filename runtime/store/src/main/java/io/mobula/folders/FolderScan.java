@@ -3,6 +3,7 @@ package io.mobula.folders;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
+import io.mobula.api.spi.OwnListings;
 import io.mobula.code.Sha256;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
@@ -129,8 +130,7 @@ final class FolderScan {
         Optional<FileStatus> status = FileStatus.of(place, NOFOLLOW_LINKS);
         boolean leadsOut = status.isPresent() && status.get().kind() == FileKind.LINK && !staysLink(path);
         if (leadsOut) status = links == Links.SKIP_OUTWARD ? Optional.empty() : FileStatus.of(place);
-        boolean isPlaceholder = links == Links.SKIP_OUTWARD
-                && index.kind(path) == FileKind.ABSENT
+        boolean isPlaceholder = index.kind(path) == FileKind.ABSENT
                 && status.filter(FileStatus::isPlaceholder).isPresent();
         if (isPlaceholder) placeholders.add(place);
         if (isPlaceholder || SqliteFiles.isTemporary(place)) status = Optional.empty();
@@ -213,6 +213,7 @@ final class FolderScan {
         watch.add(path, place);
         Path real;
         List<Path> entries;
+        OwnListings.announce(place);
         try (Stream<Path> listing = Files.list(place)) {
             real = place.toRealPath();
             entries = listing.limit(MAX_FILES + 1L).toList();

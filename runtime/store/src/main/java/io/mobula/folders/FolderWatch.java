@@ -65,7 +65,11 @@ final class FolderWatch implements AutoCloseable {
     }
 
     static FolderWatch open() {
-        return System.getProperty("os.name").equals("Linux") ? new FolderWatch(Inotify.open()) : blind();
+        return isOnLinux() ? new FolderWatch(Inotify.open()) : blind();
+    }
+
+    static boolean isOnLinux() {
+        return System.getProperty("os.name").equals("Linux");
     }
 
     static FolderWatch blind() {

@@ -5,6 +5,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.folders.proto.IndexedFile;
@@ -16,6 +17,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -95,6 +97,7 @@ record FolderWriter(FolderIndex index, FolderWatch watch, Side side) {
     /** A folder whose entry has no permissions keeps the default ones. */
     private void writeFolder(Path place, FileEntry wanted) throws IOException {
         makeFolder(place);
+        if (ProgramFiles.isPlaceholder(place)) Files.setLastModifiedTime(place, FileTime.from(Instant.now()));
         if (wanted.getPermissions() != 0)
             setPermissions(place, wanted.getPermissions() | (side == Side.COPY ? FileStatus.OF_OWNER : 0));
         watch.add(wanted.getPath(), place);

@@ -2,6 +2,7 @@ package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.mobula.api.spi.OwnListings;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.folders.proto.FileEntry;
@@ -64,7 +65,9 @@ record MovedFiles(FolderIndex index, FolderScan rules, Map<String, IndexedFile> 
         Files.walkFileTree(index.root(), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                return ProgramFiles.isPlaceholder(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                if (ProgramFiles.isPlaceholder(folder)) return FileVisitResult.SKIP_SUBTREE;
+                OwnListings.announce(folder);
+                return FileVisitResult.CONTINUE;
             }
 
             @Override

@@ -31,7 +31,7 @@ final class OpenFiles {
     private Duration waited = Duration.ZERO;
 
     OpenFiles(Path root) {
-        this(root, System.getProperty("os.name").equals("Linux"));
+        this(root, FolderWatch.isOnLinux());
     }
 
     OpenFiles(Path root, boolean hasProc) {

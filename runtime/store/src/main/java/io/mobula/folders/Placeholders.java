@@ -3,12 +3,16 @@ package io.mobula.folders;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
+import io.mobula.api.spi.OwnListings;
+import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
-import io.mobula.system.LazyLogger;
+import io.mobula.system.FileTrees;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Collection;
@@ -20,36 +24,48 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 
 /**
  * The empty files and folders that a copy has under the names of withheld paths (FILE-13). The kernel reports when work
  * reads, lists, moves or deletes one. Without them, such work would just find less data.
  *
  * <p>A placeholder is known by its {@linkplain ProgramFiles#isPlaceholder time}, so the first write makes it an ordinary
- * file or folder. Thread safety: any thread.
+ * file or folder. Such a folder still lacks the program's files, so it is watched for as long as it is withheld.
+ *
+ * <p>Thread safety: any thread.
  */
 final class Placeholders implements AutoCloseable {
-    /** Each needs one of the user's watches. */
-    private static final int MAX_PATHS = 10_000;
-
     /** Mobula reads the rules of a copy itself, and Python opens the metadata of each package that it sees. */
     private static final List<String> UNUSED_ENDINGS =
             List.of(".gitignore", IgnoreRules.OWN_FILE, Consent.FILE, ".egg-info/", ".dist-info/");
 
-    private static final int OF_ANY = Inotify.ATTRIBUTES | Inotify.MOVED_ITSELF;
+    private static final int OF_ANY = Inotify.ATTRIBUTES | Inotify.MOVED_ITSELF | Inotify.OPENED;
     private static final int OF_FOLDER = OF_ANY | Inotify.READ | Inotify.CREATED | Inotify.MOVED;
-    private static final int OF_FILE =
-            OF_ANY | Inotify.OPENED | Inotify.MODIFIED | Inotify.CLOSED | Inotify.CLOSED_UNCHANGED;
-    private static final Logger LOG = LazyLogger.of(Placeholders.class);
+    private static final int OF_FILE = OF_ANY | Inotify.MODIFIED | Inotify.CLOSED | Inotify.CLOSED_UNCHANGED;
 
     /** @param lastPath as in {@link ProgramFiles#withheld}, like all paths of this class */
-    record Uses(long count, String lastPath) {}
+    record Uses(long count, String lastPath) {
+        /** The part of a message after its subject. */
+        String describe(String remedy) {
+            return " has used " + PrintableText.of(lastPath) + ", which was not sent. In " + advice(lastPath, remedy);
+        }
+    }
+
+    private static String advice(String path, String remedy) {
+        return PrintableText.of(IgnoreRules.OWN_FILE + ", the line !/" + path + " sends it, and the line /" + path
+                        + " lets the work run without it. ")
+                + remedy;
+    }
 
     private final Path root;
     private final FolderWatch changes;
+    private final String remedy;
+    private final boolean hasInotify;
+    private final OwnListings ownListings;
 
     // Guarded by this.
     private final TreeMap<String, Integer> watches = new TreeMap<>();
@@ -59,43 +75,60 @@ final class Placeholders implements AutoCloseable {
     /** The files that were opened, until it is known whether for reading. */
     private final Set<String> opened = new HashSet<>();
 
+    /** The folders that were opened, and not read since. */
+    private final Set<String> openedFolders = new HashSet<>();
+
+    /** How many of Mobula's own listings of a folder the kernel has reported. */
+    private final Map<String, Long> excused = new HashMap<>();
+
     /** The paths that may have been moved or deleted. */
     private final Set<String> touched = new HashSet<>();
 
+    private final Set<String> writtenFolders = new HashSet<>();
+
+    /** The listed subfolders of written folders. Only the program knows whether it has them too. */
+    private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
+
     private volatile Optional<Inotify> kernel = Optional.empty();
     private volatile Uses uses = new Uses(0, "");
-    private volatile boolean isDraining;
+
+    /** Whether events have left the kernel's queue, and are not counted yet. */
+    private volatile boolean hasNews;
+
     private volatile boolean isOutdated;
 
-    Placeholders(Path root, FolderWatch changes) {
+    /** @param remedy says how to send withheld paths */
+    Placeholders(Path root, FolderWatch changes, String remedy, boolean hasInotify) {
         this.root = root;
         this.changes = changes;
+        this.remedy = remedy;
+        this.hasInotify = hasInotify;
+        ownListings = new OwnListings(root);
     }
 
-    /** Makes the placeholders of these paths where nothing else lies, and deletes all others. */
+    /** Makes the placeholders of these paths where nothing else lies, and deletes all others. Fails if it cannot watch one. */
     synchronized void match(Collection<String> withheld) throws IOException {
         drain();
-        isOutdated = false;
+        isOutdated = true; // after a failure, the next body must fail too
         Set<String> wanted = Set.copyOf(withheld);
-        remove(watches.keySet().stream().filter(path -> !wanted.contains(path)));
-        if (kernel.isEmpty()
-                && !wanted.isEmpty()
-                && System.getProperty("os.name").equals("Linux")) kernel = Inotify.open();
+        remove(watches.keySet().stream().filter(path -> !wanted.contains(path) && !path.endsWith("/")));
         for (String path : withheld)
-            if (kernel.isPresent()
-                    && watches.size() < MAX_PATHS
-                    && !watches.containsKey(path)
-                    && UNUSED_ENDINGS.stream().noneMatch(path::endsWith)) add(path);
+            if (!watches.containsKey(path) && UNUSED_ENDINGS.stream().noneMatch(path::endsWith)) add(path);
+        remove(watches.keySet().stream().filter(path -> !wanted.contains(path))); // now these folders have all names
+        isOutdated = false;
     }
 
     /** It is watched before it gets its name, because an unwatched one would pass for empty data. */
     private void add(String path) throws IOException {
         Path place = root.resolve(path);
         if (!isOwnFolder(place.resolveSibling(""))) return;
+        boolean isFolder = path.endsWith("/");
         boolean isOfKilledExecutor = ProgramFiles.isPlaceholder(place);
         if (Files.exists(place, NOFOLLOW_LINKS)
-                && !(isOfKilledExecutor && place.toFile().delete())) return;
-        boolean isFolder = path.endsWith("/");
+                && !(isOfKilledExecutor && place.toFile().delete())) {
+            if (isFolder && isOwnFolder(place)) follow(path, watch(path, place));
+            return;
+        }
         String name = root.relativize(place).toString();
         Path draft = root.resolveSibling("placeholder");
         try {
@@ -103,18 +136,44 @@ final class Placeholders implements AutoCloseable {
             if (isFolder) changes.add(name, Files.createDirectory(draft));
             else Files.createFile(draft);
             Files.setLastModifiedTime(draft, FileTime.from(ProgramFiles.PLACEHOLDER_SECONDS, TimeUnit.SECONDS));
-            OptionalInt watch = kernel.orElseThrow().watch(draft, isFolder ? OF_FOLDER : OF_FILE);
-            if (watch.isEmpty()) return;
+            int watch = watch(path, draft);
             if (isFolder) Files.move(draft, place);
             else Files.createLink(place, draft); // a rename could replace a file that work has just made
-            watches.put(path, watch.getAsInt());
-            paths.put(watch.getAsInt(), path);
+            follow(path, watch);
             changes.forgetEvents(name);
-        } catch (IOException failure) {
-            LOG.debug("{} gets no placeholder", place, failure);
+        } catch (FileAlreadyExistsException | NoSuchFileException changedByWork) {
+            if (isFolder && isOwnFolder(place)) follow(path, watch(path, place));
         } finally {
             Files.deleteIfExists(draft);
         }
+    }
+
+    private int watch(String path, Path place) throws IOException {
+        if (!hasInotify) throw unguarded(path, "That needs Linux");
+        if (kernel.isEmpty()) {
+            Inotify queue = Inotify.open().orElseThrow(() -> unguarded(path, "Raise fs.inotify.max_user_instances"));
+            kernel = Optional.of(queue);
+            FileTrees.delete(ownListings.notes());
+            Inotify.keepDraining(() -> keepsRoomIn(queue));
+        }
+        if (path.endsWith("/")) {
+            ownListings.begin(root.resolve(path));
+            excused.put(path, ownListings.count(root.resolve(path)));
+        }
+        return kernel.orElseThrow()
+                .watch(place, path.endsWith("/") ? OF_FOLDER : OF_FILE)
+                .orElseThrow(() -> unguarded(path, "Raise fs.inotify.max_user_watches, as each such path needs one"));
+    }
+
+    private IOException unguarded(String path, String cure) {
+        return new IOException(PrintableText.of(path) + " is not sent, and the node could not notice if work used it. "
+                + cure + ". Or, in " + advice(path, remedy));
+    }
+
+    private void follow(String path, int watch) {
+        watches.put(path, watch);
+        paths.put(watch, path);
+        takeEvents();
     }
 
     /** The path comes from another process, and a link on its way may lead anywhere. */
@@ -128,14 +187,15 @@ final class Placeholders implements AutoCloseable {
     synchronized void makeRoomFor(FileEntry entry) throws IOException {
         if (watches.isEmpty()) return;
         drain();
+        remove(Stream.of(entry.getPath()).filter(watches::containsKey));
         String folder = entry.getPath() + "/";
-        remove(Stream.of(entry.getPath(), folder).filter(watches::containsKey));
         if (entry.getKind() != FileKind.FOLDER)
             remove(watches.tailMap(folder).keySet().stream().takeWhile(path -> path.startsWith(folder)));
     }
 
     private void remove(Stream<String> unwanted) throws IOException {
         for (String path : unwanted.toList()) {
+            takeEvents();
             forget(path);
             Path place = root.resolve(path);
             if (ProgramFiles.isPlaceholder(place) && place.toFile().delete())
@@ -148,6 +208,7 @@ final class Placeholders implements AutoCloseable {
         if (watch == null) return;
         paths.remove(watch);
         opened.remove(path);
+        writtenFolders.remove(path);
         kernel.orElseThrow().forget(watch);
     }
 
@@ -155,45 +216,101 @@ final class Placeholders implements AutoCloseable {
     Uses uses() {
         // In this order: a thread that has emptied the queue may not have counted its events yet.
         Optional<Inotify> queue = kernel;
-        if (queue.isPresent() && (!queue.get().isEmpty() || isDraining)) drain();
+        if (queue.isPresent() && (!queue.get().isEmpty() || hasNews)) drain();
         return uses;
     }
 
-    /** Whether work has made a placeholder its own since the last {@link #match}. The names in such a folder travel then. */
+    /** Whether work has written to a placeholder since the last {@link #match}. The names in such a folder travel then. */
     boolean isOutdated() {
         return isOutdated;
     }
 
-    private synchronized void drain() {
-        if (kernel.isEmpty()) return;
-        isDraining = true;
-        try {
-            kernel.get().drain(this::note);
-            var open = new OpenFiles(root);
-            List<String> unwritten =
-                    opened.stream().filter(path -> !open.isWritten(path)).toList();
-            opened.retainAll(unwritten);
-            if (!opened.isEmpty()) kernel.get().drain(this::note); // a writer may have closed it meanwhile
-            unwritten.stream().filter(opened::remove).forEach(this::count);
-            for (String path : touched) {
-                if (ProgramFiles.isPlaceholder(root.resolve(path)) || !watches.containsKey(path)) continue;
-                if (!Files.exists(root.resolve(path), NOFOLLOW_LINKS)) count(path);
-                giveUp(path);
-            }
-            touched.clear();
-        } finally {
-            isDraining = false;
+    boolean hasDoubtfulListings() {
+        var _ = uses();
+        return !doubtful.isEmpty();
+    }
+
+    /** The folders, without their slashes, for which {@link #judge} needs the program's names. */
+    Set<String> doubtfulListings() {
+        return hasDoubtfulListings() ? doubtful.stream().map(Entries::parent).collect(Collectors.toSet()) : Set.of();
+    }
+
+    /** Counts the listing of each of these folders that has turned out to lack something. */
+    synchronized void judge(Set<String> listed) {
+        for (String name : listed) {
+            String folder = name + "/";
+            String next = watches.ceilingKey(folder);
+            if (next != null && next.startsWith(folder)) count(Entries.parent(name) + "/");
+            doubtful.remove(folder);
         }
     }
 
+    /** A written folder reports each use of its new files, and a full queue would lose a listing. */
+    private synchronized boolean keepsRoomIn(Inotify queue) {
+        if (!kernel.equals(Optional.of(queue))) return false;
+        if (!queue.isEmpty()) takeEvents();
+        return true;
+    }
+
+    private void takeEvents() {
+        hasNews = true;
+        kernel.orElseThrow().drain(this::note);
+    }
+
+    private synchronized void drain() {
+        if (kernel.isEmpty()) return;
+        takeEvents();
+        var open = new OpenFiles(root);
+        List<String> unwritten =
+                opened.stream().filter(path -> !open.isWritten(path)).toList();
+        opened.retainAll(unwritten);
+        if (!opened.isEmpty()) takeEvents(); // a writer may have closed it meanwhile
+        unwritten.stream().filter(opened::remove).forEach(this::count);
+        for (String path : touched) {
+            Path place = root.resolve(path);
+            if (ProgramFiles.isPlaceholder(place) || !watches.containsKey(path)) continue;
+            boolean isFolder = path.endsWith("/");
+            if (isFolder && kernel.get().watch(place, OF_FOLDER).equals(OptionalInt.of(watches.get(path)))) continue;
+            if (isFolder || !Files.exists(place, NOFOLLOW_LINKS)) count(path);
+            giveUp(path);
+        }
+        touched.clear();
+        hasNews = false;
+    }
+
     private void note(Inotify.Event event) {
+        if (event.is(Inotify.OVERFLOW) && !watches.isEmpty())
+            count(writtenFolders.stream().findAny().orElseGet(watches::firstKey));
         String path = paths.get(event.watch());
         if (path == null) return;
-        if (event.is(Inotify.MODIFIED | Inotify.CREATED | Inotify.MOVED)) giveUp(path);
+        if (path.endsWith("/")) noteInFolder(path, event);
+        else if (event.is(Inotify.MODIFIED)) giveUp(path);
         else if (event.is(Inotify.OPENED)) opened.add(path);
         else if (event.is(Inotify.CLOSED)) opened.remove(path);
-        else if (event.is(Inotify.READ) || (event.is(Inotify.CLOSED_UNCHANGED) && opened.remove(path))) count(path);
+        else if (event.is(Inotify.CLOSED_UNCHANGED) && opened.remove(path)) count(path);
         else touched.add(path);
+    }
+
+    private void noteInFolder(String folder, Inotify.Event event) {
+        boolean isOfItself = event.name().isEmpty();
+        if (event.is(Inotify.CREATED | Inotify.MOVED)) {
+            if (writtenFolders.add(folder)) isOutdated = true;
+        } else if (!event.is(Inotify.OPENED | Inotify.READ)) {
+            if (isOfItself) touched.add(folder);
+        } else if (event.is(Inotify.OF_FOLDER)) {
+            String path = isOfItself ? folder : folder + event.name() + "/";
+            if (isOfItself || !watches.containsKey(path)) noteListing(path, event);
+        }
+    }
+
+    /** One listing may read several times. */
+    private void noteListing(String folder, Inotify.Event event) {
+        if (event.is(Inotify.OPENED)) openedFolders.add(folder);
+        if (!event.is(Inotify.READ) || !openedFolders.remove(folder)) return;
+        if (ownListings.count(root.resolve(folder)) > excused.getOrDefault(folder, 0L))
+            excused.merge(folder, 1L, Long::sum);
+        else if (watches.containsKey(folder)) count(folder);
+        else doubtful.add(folder);
     }
 
     private void giveUp(String path) {
@@ -214,6 +331,7 @@ final class Placeholders implements AutoCloseable {
             watches.clear();
             kernel.ifPresent(Inotify::close);
             kernel = Optional.empty();
+            FileTrees.delete(ownListings.notes());
         }
     }
 }

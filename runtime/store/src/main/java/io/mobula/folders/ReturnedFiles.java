@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.ProgramFiles;
 import io.mobula.code.BlobFetcher;
 import io.mobula.core.id.ProcessId;
 import io.mobula.folders.proto.Change;
@@ -250,7 +251,9 @@ final class ReturnedFiles {
                         drafts.of(after).orElseThrow(),
                         change.getBefore().getSizeBytes());
                 applyPermissions(change);
-            } else if (!Entries.travels(present) && Files.exists(place, NOFOLLOW_LINKS)) return adopt(after);
+            } else if (!Entries.travels(present)
+                    && Files.exists(place, NOFOLLOW_LINKS)
+                    && !ProgramFiles.isPlaceholder(place)) return adopt(after);
             else if (isAsSeen(change)) write(change);
             else if (addsNothing(change, present)) applyPermissions(change);
             else if (!isCachedCall(place))

@@ -1,5 +1,6 @@
 package io.mobula.folders;
 
+import io.mobula.api.spi.OwnListings;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.folders.proto.FileKind;
@@ -111,6 +112,7 @@ final class WatchedProject implements AutoCloseable {
     }
 
     private void addInner(Folder folder) {
+        OwnListings.announce(folder.path);
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder.path)) {
             entries.forEach(entry -> add(entry, folder.selection));
         } catch (IOException | DirectoryIteratorException unreadable) {

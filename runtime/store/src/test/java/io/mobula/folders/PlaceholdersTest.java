@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -131,6 +132,78 @@ class PlaceholdersTest {
         assertRefused("data/a", () -> Files.readString(copy.resolve("data/a")));
         assertEquals(Map.of("a", "old", "b", "new"), contents(project.resolve("data")));
         assertEquals("old and new", Files.readString(project.resolve("run.log")));
+    }
+
+    @Test
+    void aFolderThatWorkHasWrittenToCannotBeListedUntilItsNamesHaveArrived() throws Throwable {
+        assertRefused("data/", () -> {
+            write(copy, "data/b", "new");
+            node.publishResult(); // of another body
+            names(copy.resolve("data"));
+        });
+        run(() -> assertEquals(List.of("a", "b"), names(copy.resolve("data"))));
+    }
+
+    @Test
+    void workListsItsOwnSubfolderButNotOneThatTheProgramHasToo() throws Throwable {
+        write(project, ".gitignore", "data/\nout/");
+        write(project, "out/best/1", "old");
+        run(() -> {
+            write(copy, "data/new/1", "new");
+            assertEquals(Map.of("1", "new"), contents(copy.resolve("data/new")));
+        });
+
+        assertRefused("out/", () -> {
+            write(copy, "out/best/2", "new");
+            write(copy, "model", "of " + names(copy.resolve("out/best")));
+        });
+        assertThrows(JobException.class, node::publishResult);
+        assertEquals("old", Files.readString(project.resolve("model")));
+    }
+
+    @Test
+    void afterTheProgramsEndAWrittenFolderStaysIncomplete() throws Throwable {
+        cluster.startLastingWork();
+        node.keep();
+        cluster.hasEnded = true;
+        for (int executor = 0; executor < 2; executor++) {
+            String name = "data/" + executor;
+            run(() -> write(copy, name, "new"));
+            run(() -> assertEquals("new", Files.readString(copy.resolve(name))));
+            assertRefused("data/", () -> names(copy.resolve("data")));
+            cluster.endExecutors();
+            node = cluster.node(1);
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void moreIgnoredPathsThanTheKernelsQueueHoldsAreAllGuarded() throws Throwable {
+        for (int i = 0; i < 17_000; i++)
+            Files.createLink(project.resolve("parts/" + i + ".log"), project.resolve("run.log"));
+        run(() -> assertEquals(names(project.resolve("parts")), names(copy.resolve("parts"))));
+        assertRefused("parts/9999.log", () -> Files.readString(copy.resolve("parts/9999.log")));
+    }
+
+    @Test
+    void aNodeWithoutInotifyTakesOnlyAFolderThatLacksNothing() throws IOException {
+        Path root = Files.createDirectory(base.resolve("elsewhere"));
+        try (var placeholders = new Placeholders(root, FolderWatch.blind(), Consent.LINE, false)) {
+            placeholders.match(List.of(".gitignore"));
+            String message = assertThrows(IOException.class, () -> placeholders.match(List.of("data/")))
+                    .getMessage();
+            assertTrue(message.matches("data/ is not sent.*needs Linux.*" + Consent.LINE), message);
+            assertTrue(placeholders.isOutdated());
+            assertEquals(List.of(), names(root));
+        }
+    }
+
+    @Test
+    void workCannotMoveAnIgnoredFolderAsideAndMakeItAnew() {
+        assertRefused("data/", () -> {
+            Files.move(copy.resolve("data"), copy.resolve("old"));
+            write(copy, "data/b", "new");
+        });
     }
 
     @Test

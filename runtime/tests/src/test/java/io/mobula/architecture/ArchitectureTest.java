@@ -301,6 +301,7 @@ class ArchitectureTest {
                 .resideInAPackage("io.mobula..")
                 .and(not(resideInAnyPackage("io.mobula.cli..", "io.mobula.examples..", "io.mobula.bench..")))
                 .and(not(simpleName("ExecutorReset"))) // answers its node
+                .and(not(simpleName("GuardedScript"))) // is a process whose output is the log of a job
                 .and(not(simpleName("GuardedVariables"))) // only the output of a task reaches its program
                 .and(not(simpleName("JdkDefaults"))) // only compares the streams
                 .and(not(simpleName("Launcher"))) // is the command `mobula run`

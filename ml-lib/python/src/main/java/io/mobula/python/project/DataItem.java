@@ -2,6 +2,7 @@ package io.mobula.python.project;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
+import io.mobula.api.spi.OwnListings;
 import io.mobula.api.spi.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -60,6 +61,7 @@ record DataItem(String name, Path original, SortedMap<String, Stamp> entries) {
                 if (!facts.isRegularFile() && !facts.isDirectory()) return FileVisitResult.CONTINUE;
                 if (ProgramFiles.isPlaceholder(entry))
                     return facts.isDirectory() ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                if (facts.isDirectory()) OwnListings.announce(entry);
                 Stamp stamp = Stamp.of(facts);
                 entries.put(original.relativize(entry).toString(), stamp);
                 left = left.minus(new Size(stamp.sizeBytes, 1));

@@ -1,6 +1,7 @@
 package io.mobula.python.project;
 
 import io.mobula.api.spi.IgnoreRules;
+import io.mobula.api.spi.OwnListings;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
@@ -162,6 +163,7 @@ final class ProjectListing {
     }
 
     static List<Path> entries(Path folder) throws IOException {
+        OwnListings.announce(folder);
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.filter(entry -> !ProgramFiles.isPlaceholder(entry))
                     .sorted()

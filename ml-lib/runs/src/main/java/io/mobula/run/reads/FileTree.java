@@ -1,5 +1,6 @@
 package io.mobula.run.reads;
 
+import io.mobula.api.spi.OwnListings;
 import io.mobula.api.spi.ProgramFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -49,6 +50,7 @@ record FileTree(SortedMap<Path, Stamp> files, List<Path> folders) {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes facts) {
                 if (isSkipped(folder) || isPlaceholder(folder, facts)) return FileVisitResult.SKIP_SUBTREE;
+                OwnListings.announce(folder);
                 tree.folders.add(folder);
                 return next();
             }
