@@ -1,6 +1,8 @@
 """Java's end of the connection to a worker."""
 
 import collections
+import functools
+import io
 import json
 import pickle
 import struct
@@ -10,6 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from mobula._protocol import messages
+from mobula._remote import encryption
 
 TAG = "\0"
 KINDS = [kind.__name__ for kind in messages.KINDS]
@@ -65,7 +68,20 @@ def loaded(content):
         start = (end + 63) // 64 * 64
         end = start + size
         parts.append(content[start:end])
-    return pickle.loads(parts[0], buffers=parts[1:])
+    return Unpickler(io.BytesIO(parts[0]), buffers=parts[1:]).load()
+
+
+def cipher(_, content):
+    """Stands for Java's answer to `encrypt`, and to `decrypt`."""
+    return (content.content if isinstance(content, Blob) else content)[::-1]
+
+
+class Unpickler(pickle.Unpickler):
+    """Decrypts without a worker's connection."""
+
+    def find_class(self, module, name):
+        found = super().find_class(module, name)
+        return functools.partial(found, ask=cipher) if found is encryption.load else found
 
 
 class JavaSide:
@@ -163,6 +179,9 @@ class JavaSide:
                 raise AssertionError(f"Java does not expect the message {other}")
 
     def _take(self, call, question):
+        if question.name in ("encrypt", "decrypt"):
+            self.reply(question, cipher(question.name, *question.values))
+            return
         if question.name != "room":
             self._events[call].append([question])
             return

@@ -9,7 +9,7 @@ import sys
 import pytest
 from java_side import Blob, Failure, JavaException, PythonValue, stored
 
-from mobula._flow import changed_globals, failures
+from mobula._flow import failures
 from mobula._remote import received_settings
 from mobula._snapshot.digest import digest
 
@@ -368,11 +368,13 @@ def test_a_task_gets_no_change_that_its_own_imports_make(project, steps_of):
     assert [str(change.place) for change in other[2].value[2].changes] == ["shop.LOG"]
 
 
-def test_a_sweep_gets_a_global_that_its_workflow_has_changed(steps_of):
+def test_a_sweep_gets_a_global_that_its_workflow_has_changed(java, steps_of):
     [(_, _, text, held)] = steps_of("shop.RATE = 2; w.sweep('a', shop.fit, with_={'extra': 10})")
 
     names = json.loads(text)["sweep"]["with"]
-    arguments = changed_globals.use_from({name: held[f"input.{name}"].value for name in names})
+    arguments = java.call(
+        "mobula._flow.changed_globals:use_from", {name: held[f"input.{name}"].value for name in names}
+    )
     assert importlib.import_module("shop").fit({}, None, **arguments) == 12
 
 

@@ -1,5 +1,6 @@
 """Marked secrets in files, variables, arguments and globals reach no disk and no HTTP answer of a cluster."""
 
+import base64
 import contextlib
 import io
 import json
@@ -23,7 +24,7 @@ pytestmark = pytest.mark.skipif(not CLUSTER, reason="only a cluster has other ma
 
 SETTINGS = """
 RATE = 1
-TOKEN = LARGE = None
+TOKEN = LARGE = OF_FLOW = None
 
 class Database:
     PASSWORD = None
@@ -94,9 +95,16 @@ def with_large():
     assert probes.length(lambda: settings.LARGE) == ("refused" if "refused" in seen() else 17 << 20)
     return seen()
 
+def with_change(*_):
+    return {"length": len(settings.OF_FLOW)}
+
 @mobula.workflow
 def flow(w):
-    return w.options(retry=0).task("look", with_large)
+    w, settings.OF_FLOW = w.options(retry=0), KEY + "workflow"
+    search = w.start.sweep("search", with_change, space={"n": {"choice": [1]}}, search="grid", maximize="length")
+    assert w.task("changed", with_change) == search.result()["metrics"] == {"length": 31}
+    assert w.map("unnamed", [1], lambda n: n + len(KEY)) == [24]
+    return w.task("look", with_large)
 
 main()
 """
@@ -152,12 +160,13 @@ void main() {
 
 MARK = re.compile(rb"planted-[0-9a-f]{8}-[a-z]+")
 ZLIB_HEAD = re.compile(rb"\x78[\x01\x5e\x9c\xda]")
+PICKLE_AS_TEXT = re.compile(rb"gAWV(?:[A-Za-z0-9+/]{4})+")
 MAX_UNPACKED_BYTES = 8 << 20
 
 
 def marks_in(data):
-    """Also looks into zip files, and into the compressed archives that lie within other data."""
-    found = set(MARK.findall(data))
+    """Also looks into zip files, and into the compressed archives and the pickles in Base64 within other data."""
+    found = set(MARK.findall(data)).union(*(MARK.findall(base64.b64decode(x)) for x in PICKLE_AS_TEXT.findall(data)))
     if data.startswith(b"PK\3\4"):
         with contextlib.suppress(zipfile.BadZipFile), zipfile.ZipFile(io.BytesIO(data)) as archive:
             if not any(name.endswith(".class") for name in archive.namelist()):  # Mobula's own jars are large

@@ -13,7 +13,6 @@ from pathlib import Path
 import pytest
 
 import mobula
-from mobula._flow import changed_globals
 from mobula._flow.step_code import step_code
 from mobula._snapshot import reader, writer
 from mobula._snapshot.code_hash import code_hash
@@ -242,8 +241,8 @@ def test_a_task_gets_a_global_that_its_workflow_has_changed(notebook):
     folder = notebook.upload()
 
     assert in_worker(folder, changes_after_fit("other")).changes == []
-    given = {changed_globals.ARGUMENT: in_worker(folder, changes_after_fit("count")).as_text()}
-    assert in_worker(folder, f"changed_globals.use_from({given}) or resolve('__main__:count')()") == (1, 2)
+    (folder / "changes").write_bytes(b"".join(pickles.Pickle(in_worker(folder, changes_after_fit("count"))).pieces()))
+    assert in_worker(folder, "changed_globals.use(load('changes')) or resolve('__main__:count')()") == (1, 2)
 
 
 def test_reading_a_frame_or_using_a_model_of_pydantic_changes_no_global(notebook):

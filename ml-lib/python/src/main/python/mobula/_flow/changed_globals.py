@@ -11,7 +11,8 @@ from types import ModuleType
 from typing import Any, NamedTuple
 
 from mobula._names import MAIN
-from mobula._remote import received_settings, stored_changes
+from mobula._protocol.caller import ask
+from mobula._remote import encryption, received_settings, stored_changes
 from mobula._remote.stored_changes import OF_WORKFLOW, StoredChange
 from mobula._settings import imports, parts
 from mobula._settings.changes import AS_IMPORTED, Change, Place, WatchedModule
@@ -19,6 +20,7 @@ from mobula._settings.outline import SCALARS, is_refillable
 from mobula._snapshot import reader
 from mobula._snapshot.code_hash import names_in, project_roots, whole_modules
 from mobula._snapshot.module_path import own_roots
+from mobula._values import pickles
 
 _NOT_COMPARED = "?"
 """`ForeignCode` knows it in Java."""
@@ -28,17 +30,22 @@ ARGUMENT = "mobula_changed_globals"
 
 
 class StepChanges(NamedTuple):
-    """Runs store this class."""
+    """Runs store this class, encrypted."""
 
     changes: list[StoredChange]
     imported: list[str]
     """The modules that the workflow had imported before it has made them."""
 
     def as_text(self) -> str:
-        return base64.b64encode(pickle.dumps(self, 5)).decode()
+        return base64.b64encode(pickle.dumps(encrypt(pickles.Pickle(self).pieces()), 5)).decode()
 
 
 NONE = StepChanges([], [])
+
+
+def encrypt(plain: list[memoryview]) -> encryption.Encrypted:
+    """For a step's pickle with globals. Equal pickles stay equal, so a replay gives a sweep the same arguments."""
+    return encryption.encrypt(plain, ask)
 
 
 def use(given: StepChanges) -> None:

@@ -63,9 +63,11 @@ class Requests(NamedTuple):
             "itemDigests": [digest(item, roots) for item in items],
         }
         more = changed if changed.changes else [], code.by_value
-        sent = (*arguments, *more) if changed.changes or code.by_value is not None else arguments
+        has_globals = bool(changed.changes) or code.by_value is not None  # such a function holds those that it reads
+        sent = (*arguments, *more) if has_globals else arguments
         may_share = bool(items) and sent != ((), {})
-        values = [pickled(value, may_share) for value in (sent, *items)]
+        values = [pickled(sent, may_share, changed_globals.encrypt if has_globals else None)]
+        values += (pickled(item, may_share) for item in items)
         return Request(kind, name, {"call": call, "options": options.for_java(chosen, f"{kind} {name}")}, values)
 
     def _changes(self, targets: list[str], chosen: Options, *, is_task: bool) -> tuple[StepChanges, Counted]:

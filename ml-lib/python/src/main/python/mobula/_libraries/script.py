@@ -157,7 +157,8 @@ class Script:
             "versions": versions,
             "paths": outside.paths(Path.cwd()) if needs.fits else [],
         }
-        return description, put(tuple(encryption.encrypt(values.pack(sent, "The code"), current())))
+        plain = values.pack(sent, "The code")
+        return description, put(tuple(encryption.encrypt(plain.pieces, current().ask, plain.inside)))
 
     def _versions(self) -> dict[str, str]:
         arguments = {*self._positional, *self._named.values()}

@@ -130,7 +130,7 @@ def data(connection: "Connection", arguments: Iterable[object], name: str = "", 
             encoder.blobs.append(argument.pieces)
         else:
             encoded.append(encoder.encode(argument, f"The value for '{name}'"))
-    encoder.join_with_first()
+    encoder.finish()
     return Value(held, [_blob(connection, one, turn, None) for one in encoder.blobs], values.to_json(encoded))
 
 

@@ -27,29 +27,31 @@ class Encrypted(NamedTuple):
         return load, tuple(self)
 
 
-def encrypt(plain: Packed, opened: Connection) -> Encrypted:
-    stream, *arrays = pickles.parts_in(plain.pieces)
+def encrypt(plain: list[memoryview], ask: Callable[..., Any], inside: Sequence[Held] = ()) -> Encrypted:
+    """Takes the pieces of a pickle, and the refs and handles in it."""
+    stream, *arrays = pickles.parts_in(plain)
     private = [bytearray(array) if array.nbytes < _MIN_SHARED_BYTES else None for array in arrays]
     whole = pickle.dumps((pickle.PickleBuffer(stream), private), 5)
     pieces = (whole[at : at + _MAX_PIECE_BYTES] for at in range(0, len(whole), _MAX_PIECE_BYTES))
     return Encrypted(
-        [pickle.PickleBuffer(opened.ask("encrypt", piece)) for piece in pieces],
+        [pickle.PickleBuffer(ask("encrypt", piece)) for piece in pieces],
         [pickle.PickleBuffer(array) for array, copy in zip(arrays, private, strict=True) if copy is None],
-        [packing.Inside(one) for one in plain.inside],
+        [packing.Inside(one) for one in inside],
     )
 
 
 def encrypted(plain: Packed, opened: Connection) -> Packed:
     """Can take the place of the plain value for any worker that may use tasks."""
-    return Packed(encrypt(plain, opened), "An encrypted value", pickle.Pickler)
+    return Packed(encrypt(plain.pieces, opened.ask, plain.inside), "An encrypted value", pickle.Pickler)
 
 
 def load(
     pieces: Sequence[memoryview], shared: Sequence[memoryview], held: list[Held], ask: Callable[..., Any] | None = None
 ) -> Any:
     """Stored pickles name this function."""
-    assert connection.active is not None
-    ask = ask or connection.active.ask
+    if ask is None:
+        assert connection.active is not None
+        ask = connection.active.ask
     stream, private = pickle.loads(b"".join(ask("decrypt", bytes(piece)) for piece in pieces))
     large = iter(shared)
     arrays = [memoryview(next(large) if one is None else one) for one in private]

@@ -33,6 +33,8 @@ class pickled:
     value: Any
     is_part: bool = False
     """Whether it may share objects with the first such value of its message."""
+    encrypt: Callable[[list[memoryview]], object] | None = None
+    """Takes the pieces of its pickle, and returns the object that is pickled in their place."""
 
 
 @dataclasses.dataclass(frozen=True)
@@ -70,6 +72,7 @@ class Encoder:
         self.blobs: list[list[memoryview]] = []
         self._parts: dict[int, pickles.Pickle] = {}
         """The pickles that may share objects, by the index of their blob."""
+        self._to_encrypt: dict[int, Callable[[list[memoryview]], object]] = {}
 
     def encode(self, value: Any, place: str) -> Any:
         """Keeps the value exact, unless it is wrapped in `data`."""
@@ -88,10 +91,12 @@ class Encoder:
             self._join(count, outline, False)
         return encoded
 
-    def join_with_first(self) -> None:
-        """Lets the values that are marked with `is_part` keep the objects that they share with the first of them."""
+    def finish(self) -> None:
+        """Lets the values with `is_part` keep the objects that they share with the first of them. Then encrypts."""
         if self._parts:
             self._join(0, None, True)
+        for index, encrypt in self._to_encrypt.items():
+            self.blobs[index] = pickles.Pickle(encrypt(self.blobs[index])).pieces()
 
     def _join(self, first_blob: int, outline: sharing.Outline | None, with_first: bool) -> None:
         parts = {index: self._parts.pop(index) for index in list(self._parts) if index >= first_blob}
@@ -111,6 +116,8 @@ class Encoder:
         if depth > _MAX_DEPTH:
             raise _TooDeep
         if kind is pickled:
+            if value.encrypt:
+                self._to_encrypt[len(self.blobs)] = value.encrypt
             return self._pickle(value.value, place, depth > 0 or value.is_part)
         if kind is data:
             return self._data(value.value, place, depth + 1)

@@ -98,7 +98,7 @@ public interface RunStorage {
     /** The mask for the secrets within a value of {@link #saveSealed}. */
     SecretMask secretsIn(SavedValue value);
 
-    /** Encrypts bytes with the key of {@link #saveSealed}, whatever they contain. No process masks them. */
+    /** Encrypts bytes with the key of {@link #saveSealed}, whatever they contain. Like there, their secrets stay masked. */
     byte[] encrypt(byte[] plain);
 
     /** Reverses {@link #encrypt}. Failure: {@code ValueException} for a viewer, or if the key is missing. */

@@ -38,7 +38,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -132,12 +131,14 @@ abstract class JobRunStorage implements StateStorage {
 
     @Override
     public final byte[] encrypt(byte[] plain) {
-        return sealed.sealInline(plain, Set.of());
+        return sealed.sealInline(plain, SecretMask.ofProcess().valuesIn(plain));
     }
 
     @Override
     public final byte[] decrypt(byte[] encrypted) {
-        return sealed.open(new SavedValue(encrypted, List.of())).value().bytes();
+        SealedValues.Opened opened = sealed.open(new SavedValue(encrypted, List.of()));
+        opened.addSecretsToProcess();
+        return opened.value().bytes();
     }
 
     @Override

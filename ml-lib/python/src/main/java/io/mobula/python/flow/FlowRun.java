@@ -6,6 +6,7 @@ import io.mobula.python.values.Received;
 import io.mobula.python.worker.PythonWorker;
 import io.mobula.python.worker.WorkerLostException;
 import io.mobula.run.exec.StepStarter;
+import io.mobula.run.host.CurrentRun;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Steps;
 import io.mobula.workflow.WorkflowException;
@@ -98,8 +99,10 @@ final class FlowRun {
         else output.discard();
     }
 
-    private Map<String, ?> answerOrEnd(PythonWorker worker, String kind, List<Received> values) {
+    private Object answerOrEnd(PythonWorker worker, String kind, List<Received> values) {
         try {
+            if (kind.equals("encrypt"))
+                return CurrentRun.storageOfThread().encrypt(values.getFirst().as(byte[].class));
             recordOutput();
             if (kind.equals("rethrow")) throw failures.get(values.getFirst().as(Integer.class));
             StepRequest request = values.getFirst().as(StepRequest.class);
