@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import io.mobula.cli.text.Console;
 import io.mobula.report.Counts;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -15,6 +16,9 @@ public final class ClusterDown {
     private ClusterDown() {}
 
     public static void stop(ClusterFolder folder, Console console) throws InterruptedException {
+        if (Files.isDirectory(folder.dir()) && !Files.isExecutable(folder.dir()))
+            throw new CommandFailed(
+                    "This user has no permission for " + folder.dir() + ". Stop the cluster as its owner.");
         Optional<SupervisorState> state = SupervisorState.ofRunning(folder);
         if (state.isEmpty()) {
             console.line("No cluster runs from " + folder.dir() + ".");

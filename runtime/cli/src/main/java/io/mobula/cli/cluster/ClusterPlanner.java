@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.api.spi.PrivateFolder;
 import io.mobula.cli.cluster.NodePlan.Ports;
 import io.mobula.cli.cluster.NodePlan.Share;
 import io.mobula.config.ConfigSources;
@@ -231,6 +232,9 @@ final class ClusterPlanner {
     }
 
     private void write(List<NodePlan> plans) {
+        if (base.executor().accounts().isEmpty()) { // such accounts must read the nodes' settings
+            var _ = PrivateFolder.ensure(folder.dir());
+        }
         try {
             ClusterFolder.createPrivateFolder(folder.nodes());
             for (NodePlan plan : plans)
