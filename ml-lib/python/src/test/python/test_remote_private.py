@@ -83,7 +83,7 @@ def main(name=os.environ["MOBULA_TEST_NAME"]):
     search = mobula.sweep(name, report, space={"n": {"choice": [1]}}, search="grid", maximize="equal", quiet=True)
     trained = mobula.train(name, lambda worker: worker.report(**report(0)), workers=1)
     settings.LARGE = (KEY + "large").ljust(17 << 20)
-    others.append(mobula.start(flow).result())
+    others.append(mobula.start(flow, deployment=name + "-step").result())
     differing = [one for one in others if list(one) != first]
     print(json.dumps([address, first, differing, search.best.value, trained.metrics["equal"]]))
 
@@ -95,15 +95,19 @@ def with_large():
     assert probes.length(lambda: settings.LARGE) == ("refused" if "refused" in seen() else 17 << 20)
     return seen()
 
-def with_change(*_):
-    return {"length": len(settings.OF_FLOW)}
+def with_change():
+    return len(settings.OF_FLOW)
+
+class Changed:
+    def __init__(self): assert len(settings.OF_FLOW) == 1 << 17
+    def look(self): pass
 
 @mobula.workflow
-def flow(w):
-    w, settings.OF_FLOW = w.options(retry=0), KEY + "workflow"
-    search = w.start.sweep("search", with_change, space={"n": {"choice": [1]}}, search="grid", maximize="length")
-    assert w.task("changed", with_change) == search.result()["metrics"] == {"length": 31}
-    assert w.map("unnamed", [1], lambda n: n + len(KEY)) == [24]
+def flow(w, deployment):
+    w, settings.OF_FLOW = w.options(retry=0), (KEY + "workflow").ljust(1 << 17)  # a small step lies on no disk
+    w.deploy(deployment, Changed, listen={"port": 0})
+    assert w.task("changed", with_change) == 1 << 17
+    assert w.map("unnamed", [1], lambda _, padding: len(KEY), " " * (1 << 17)) == [23]
     return w.task("look", with_large)
 
 main()
@@ -115,6 +119,7 @@ for name in sys.argv[1:]:
     mobula.kill(mobula.get_actor(name, namespace=name))
     mobula.by_key(name, name).remove()
     mobula.get_service(name).remove()
+    mobula.get_service(name + "-step").remove()
 """
 
 WITH_CONNECT = """

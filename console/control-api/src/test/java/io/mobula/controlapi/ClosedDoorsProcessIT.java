@@ -145,8 +145,9 @@ class ClosedDoorsProcessIT {
     @Test
     @EnabledIfSystemProperty(named = "user.name", matches = "root")
     void anotherAccountCanNeitherReadNorSteerTheCluster() throws Exception {
-        String request = "exec 3<>/dev/tcp/%s/%d; echo -e 'GET /api/v1/runs HTTP/1.0\\r\\n\\r' >&3; head -1 <&3";
-        String answer = asNobody(List.of("bash", "-c", request.formatted(HOST, api.getPort())));
+        String request = "exec 3<>/dev/tcp/%s/%d; echo -e 'GET /api/v1/runs HTTP/1.0\\r\\n\\r' >&3; head -1 <&3"
+                .formatted(HOST, api.getPort());
+        String answer = asNobody(List.of("bash", "-c", request));
         assertTrue(answer.contains(" 401 "), answer);
 
         ProcessHandle supervisor = ProcessHandle.of(state.pid()).orElseThrow();
