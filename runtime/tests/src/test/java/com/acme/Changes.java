@@ -15,6 +15,7 @@ import java.text.DecimalFormat;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
@@ -127,6 +128,31 @@ public final class Changes {
                     body.call(), mobula.submit(() -> mobula.submit(body).get()).get());
             SQUARES[50_000]++;
             NAMES.put(7, NAMES.get(7) + "!");
+        }
+    }
+
+    private static final class Registry {
+        private static final List<String> NAMES = new ArrayList<>();
+        static final List<String> VIEW = Collections.unmodifiableList(NAMES);
+        static final List<Stage> STAGES = List.of(new Stage(), new Stage());
+        static final Map<String, List<String>> GROUPS = Map.of("a", new ArrayList<>());
+        private static final Map<String, Stage> BY_NAME = new HashMap<>();
+        static final Map<String, Stage> FOUND = Collections.unmodifiableMap(BY_NAME);
+    }
+
+    private static final class Stage {
+        int rate = 1;
+    }
+
+    public static void unmodifiableCollectionsShowWhatHasChangedBehindThem(Mobula mobula) throws Exception {
+        Task<String> body =
+                () -> Registry.VIEW + " " + Registry.STAGES.getLast().rate + Registry.GROUPS + Registry.FOUND.size();
+        for (int round = 0; round < 3; round++) {
+            Registry.NAMES.add("name " + round);
+            Registry.STAGES.getLast().rate++;
+            Registry.GROUPS.get("a").add("member");
+            Registry.BY_NAME.put("stage " + round, new Stage());
+            assertSame(mobula, body);
         }
     }
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,9 @@ final class ReachedStatics {
     private static final Set<String> OF_OBJECT = Set.of("toString", "equals", "hashCode");
     private static final Set<String> PLAIN_SUPERTYPES =
             Set.of("java/lang/Object", "java/lang/Record", "java/lang/Enum", "java/io/Serializable");
+
+    private static final Pattern VIEWS = Pattern.compile(
+            "java/util/(Collections\\.(unmodifiable|synchronized).*|\\w*Map\\.(keySet|values|entrySet))");
 
     private record Method(ClassModel type, MethodModel model) {}
 
@@ -57,6 +61,9 @@ final class ReachedStatics {
     private final Set<ClassModel> read = new LinkedHashSet<>();
     private final Set<VirtualCall> virtualCalls = new LinkedHashSet<>();
     private final Set<Field> fields = new LinkedHashSet<>();
+    /** Those, and the fields that are about to join them. */
+    private final Set<Field> seen = new HashSet<>();
+
     private final Set<Field> filled = new HashSet<>();
     /** The names of the instance fields that the reached code fills. */
     private final Set<String> filledParts = new HashSet<>();
@@ -264,7 +271,32 @@ final class ReachedStatics {
 
     private void use(Field field) {
         ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(initialiser -> add(field.type, initialiser));
-        if (canChange(field.model)) fields.add(field);
+        if (!canChange(field.model) || !seen.add(field)) return;
+        viewedBy(field).forEach(this::use); // first, so that a view has its items before it is compared
+        fields.add(field);
+    }
+
+    /** The static collections of which the field is a view, as after {@code Collections.unmodifiableList(ALL)}. */
+    private List<Field> viewedBy(Field field) {
+        var viewed = new ArrayList<Field>();
+        for (List<Instruction> statement : statementsFor(field))
+            if (statement.size() == 3
+                    && statement.get(0) instanceof FieldInstruction access
+                    && statement.get(1) instanceof InvokeInstruction call
+                    && VIEWS.matcher(call.owner().asInternalName() + "." + call.name())
+                            .matches())
+                declaration(access).filter(other -> isFinal(other.model)).ifPresent(viewed::add);
+        return viewed;
+    }
+
+    private static List<List<Instruction>> statementsFor(Field field) {
+        var statements = new ArrayList<List<Instruction>>();
+        ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(method -> {
+            var initialiser = new ClassInitialiser(field.type, method);
+            for (var range : initialiser.statementsFor(field.model.fieldName().stringValue()))
+                statements.add(initialiser.code().in(range));
+        });
+        return statements;
     }
 
     private void call(DirectMethodHandleDesc handle) {
@@ -299,12 +331,7 @@ final class ReachedStatics {
     }
 
     private Reached describe(Field field) {
-        var statements = new ArrayList<List<Instruction>>();
-        ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(method -> {
-            var initialiser = new ClassInitialiser(field.type, method);
-            for (var range : initialiser.statementsFor(field.model.fieldName().stringValue()))
-                statements.add(initialiser.code().in(range));
-        });
+        List<List<Instruction>> statements = statementsFor(field);
         if (statements.isEmpty())
             return describe(field, Start.CONSTANT, field.model.fieldTypeSymbol().isPrimitive() ? 0 : null);
         List<Instruction> only = statements.size() == 1 ? statements.getFirst() : List.of();

@@ -19,6 +19,7 @@ class SentStaticsTest {
             Settings.lastingWorkRefusesAChangedValue(mobula);
             Changes.objectsOfLibrariesHaveTheirSettings(mobula);
             Changes.aLargeTableHasItsChanges(mobula);
+            Changes.unmodifiableCollectionsShowWhatHasChangedBehindThem(mobula);
             Changes.reflectionSeesThem(mobula);
             Changes.lastingWorkComparesWithTheInitialiser(mobula);
             Changes.callsOnDetachedActorsRefuseAChangedValue(mobula);

@@ -54,11 +54,31 @@ final class Contents {
         if (type.isArray()) return true;
         if (!isOfJdk(type)) return isOpenObjectOfLibrary(object, own);
         return switch (object) {
-            case Map<?, ?> _, Collection<?> _ ->
-                !READ_ONLY.matcher(type.getName()).matches();
+            case Map<?, ?> map when isReadOnly(map) -> haveContents(map.values(), own);
+            case List<?> list when isReadOnly(list) -> haveContents(list, own);
+            case Map<?, ?> _, Collection<?> _ -> !isReadOnly(object);
             case StringBuilder _, StringBuffer _, Format _, Date _, Calendar _, BitSet _ -> true;
             default -> type.getPackageName().equals("java.util.concurrent.atomic");
         };
+    }
+
+    private static boolean isReadOnly(Object collection) {
+        return READ_ONLY.matcher(collection.getClass().getName()).matches();
+    }
+
+    /** Whether one of the items of a read-only collection can change. */
+    private static boolean haveContents(Collection<?> items, OwnClasses own) {
+        return items.stream().anyMatch(item -> item != null && (canBeReplaced(item, own) || isMutableOwn(item, own)));
+    }
+
+    private static boolean isMutableOwn(Object object, OwnClasses own) {
+        return !(object instanceof Enum<?>)
+                && own.contains(OwnClasses.internalName(object.getClass()))
+                && hasMutableField(object.getClass());
+    }
+
+    private static boolean hasMutableField(Class<?> type) {
+        return fields(type).stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers()));
     }
 
     /**
@@ -74,9 +94,7 @@ final class Contents {
                 if (method.getName().equals("writeReplace") || method.getName().equals("readResolve")) return false;
         return object instanceof Map
                 || object instanceof Collection
-                || (level == Object.class
-                        && fields(object.getClass()).stream()
-                                .anyMatch(field -> !Modifier.isFinal(field.getModifiers())));
+                || (level == Object.class && hasMutableField(object.getClass()));
     }
 
     /** Libraries such as Commons Math and Commons RNG have interfaces of their own. */
@@ -121,6 +139,19 @@ final class Contents {
     static void replace(@Nullable Object target, @Nullable Object source, ValueCodec codec) {
         if (target == null || source == null) throw new UnsupportedOperationException("it is null in one process");
         switch (target) {
+            case Map<?, ?> map
+            when isReadOnly(map) -> {
+                var wanted = (Map<?, ?>) source;
+                if (!map.keySet().equals(wanted.keySet()))
+                    throw new UnsupportedOperationException("it has other keys there");
+                map.forEach((key, item) -> replaceIfOther(item, wanted.get(key), codec));
+            }
+            case List<?> list
+            when isReadOnly(list) -> {
+                var wanted = (List<?>) source;
+                if (list.size() != wanted.size()) throw new UnsupportedOperationException("it has another size there");
+                for (int i = 0; i < list.size(); i++) replaceIfOther(list.get(i), wanted.get(i), codec);
+            }
             case Map<?, ?> map -> {
                 var wanted = (Map<?, ?>) source;
                 if (map instanceof LinkedHashMap && !startsWith(wanted.keySet(), map.keySet())) map.clear();
@@ -165,6 +196,10 @@ final class Contents {
             }
             default -> replaceFields(target, source, codec);
         }
+    }
+
+    private static void replaceIfOther(@Nullable Object target, @Nullable Object source, ValueCodec codec) {
+        if (!areEqual(target, source, codec)) replace(target, source, codec);
     }
 
     private static boolean startsWith(Collection<?> whole, Collection<?> start) {
