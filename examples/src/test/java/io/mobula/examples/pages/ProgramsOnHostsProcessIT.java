@@ -232,6 +232,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aProjectOfScikitLearnHasTheResultsThatItHasOnTheLaptop() throws IOException {
         lab.succeeds("cp -r $PRODUCT/examples/src/test/resources/churn .");
         lab.save("churn/.gitignore", "data/\nresults/\n");
@@ -370,6 +371,7 @@ class ProgramsOnHostsProcessIT {
     }
 
     @Test
+    @Tag("slow")
     void aSubmittedJavaScriptWritesToAnIgnoredFolderAndStopsWhenItListsIt() throws IOException {
         saveData("coy");
         lab.save("coy/Coy.java", """

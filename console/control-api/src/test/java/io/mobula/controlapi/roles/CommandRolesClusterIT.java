@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,6 +204,7 @@ class CommandRolesClusterIT {
 
     @Test
     @Timeout(600)
+    @Tag("slow")
     void anAdminOfOneProjectIsRefusedOnlyTheCommandsForTheWholeCluster() throws Exception {
         teams.run(TwoTeams.TOKEN, "project create one").ok();
         String token = teams.token("of-one", "one=admin");
