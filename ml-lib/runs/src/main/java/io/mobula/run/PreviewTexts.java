@@ -1,5 +1,6 @@
 package io.mobula.run;
 
+import io.mobula.run.log.ShortText;
 import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.StepDifference;
 import io.mobula.run.log.Ending;
@@ -71,7 +72,7 @@ final class PreviewTexts {
         group(actions())
                 .values()
                 .forEach(byAction -> byAction.forEach((action, paths) -> {
-                    lines.add("  " + Words.firstOf(paths, MAX_NAMED_ITEMS) + ": " + action);
+                    lines.add("  " + ShortText.firstOf(paths, MAX_NAMED_ITEMS) + ": " + action);
                     for (String path : paths)
                         notes.task(path)
                                 .filter(task -> task.cache() != PreviewNotes.Cache.HIT)

@@ -55,7 +55,7 @@ class RefreshWithoutModuleProcessIT {
 
     /** These nodes lack the server of the control API, which would carry out a refresh. */
     private void assertPlan(String classes, String expected) throws IOException, InterruptedException {
-        String printed = run(classes, "assets", "refresh", "copied", "--dry-run");
+        String printed = run(classes, "preview", "copied");
         assertTrue(printed.contains(expected), printed);
         assertFalse(printed.contains("not checked"), printed);
     }

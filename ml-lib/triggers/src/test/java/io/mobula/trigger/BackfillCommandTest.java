@@ -175,7 +175,7 @@ class BackfillCommandTest {
                         Map.entry("hours --partitions a" + days, eitherOr),
                         Map.entry("hours --from 2026-02-26 --to 2026-02-25", "is before the first"),
                         Map.entry("hours --from 0000-12-31 --to 0001-01-01", "in the years 1 to 9999"),
-                        Map.entry("hours --concurrency many" + days, "needs a number"),
+                        Map.entry("hours --concurrency many" + days, "'many' is not an int"),
                         Map.entry("hours --concurrency 0" + days, "from 1 to 256"),
                         Map.entry("hours --concurrency 257" + days, "from 1 to 256"),
                         Map.entry("waits --partitions a,,b", "'' cannot be the name of a partition"),

@@ -87,7 +87,7 @@ public final class Artifact<T> {
 
     /** The path or URL of the contents. */
     public String location() {
-        return store.location(ArtifactStore.key(sha256));
+        return store.artifacts().location(sha256);
     }
 
     /** Is loaded when the first JSON artifact is read. */
@@ -119,18 +119,8 @@ public final class Artifact<T> {
      */
     @CanIgnoreReturnValue
     public <R extends @Nullable Object> R read(Reader<R> reader) throws IOException {
-        R result;
-        try (InputStream source = store.get(ArtifactStore.key(sha256)).orElseThrow(this::missing)) {
-            var verified = new VerifiedInput(source);
-            try {
-                result = reader.readFrom(new BufferedInputStream(verified));
-            } catch (IOException | RuntimeException failure) {
-                if (verified.explains(failure, sha256)) throw damaged();
-                throw failure;
-            }
-            if (!verified.hasHash(sha256)) throw damaged();
-        }
-        Optional<ArtifactTracker> step = ArtifactTracker.find();
+        R result = store.artifacts().read(sha256, this::missing, this::damaged, reader);
+Optional<ArtifactTracker> step = ArtifactTracker.find();
         if (step.isPresent()) step.get().add(use(ArtifactLineage.origin(this), Value.NOTHING));
         return result;
     }

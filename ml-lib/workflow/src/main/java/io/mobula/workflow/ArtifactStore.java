@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.workflow.folder.Blobs;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.files.Location;
@@ -166,7 +167,11 @@ public abstract class ArtifactStore {
      */
     protected void renewAge(String key) throws IOException {}
 
-    final StoreKeys keys() {
+    final Blobs artifacts() {
+return Blobs.artifacts(keys());
+}
+
+final StoreKeys keys() {
         return new KeysOfStore(this);
     }
 
@@ -190,20 +195,9 @@ public abstract class ArtifactStore {
 
     private <T> Artifact<T> save(String name, Optional<Class<T>> jsonType, Writer contents) throws IOException {
         StepPaths.checkName(name);
-        Artifact<T> artifact;
-        Path partial = newPartialFile();
-        try {
-            MessageDigest digest = Digests.newSha256();
-            try (var out = new BufferedOutputStream(new DigestOutputStream(Files.newOutputStream(partial), digest))) {
-                contents.writeTo(out);
-            }
-            String sha256 = HexFormat.of().formatHex(digest.digest());
-            artifact = new Artifact<>(this, name, sha256, Files.size(partial), jsonType);
-            put(key(sha256), partial); // also if the key exists: its contents may be damaged
-        } finally {
-            Files.deleteIfExists(partial);
-        }
-        Optional<ArtifactTracker> step = ArtifactTracker.find();
+        Blobs.Blob blob = artifacts().write(contents);
+var artifact = new Artifact<>(this, name, blob.sha256(), blob.sizeBytes(), jsonType);
+Optional<ArtifactTracker> step = ArtifactTracker.find();
         if (step.isPresent()) {
             ArtifactTracker tracker = step.get();
             ProducerFile.write(artifact, tracker);
@@ -212,10 +206,6 @@ public abstract class ArtifactStore {
         return artifact;
     }
 
-    /** The first two digits form a folder, so that no folder gets too many files. */
-    static String key(String sha256) {
-        return sha256.substring(0, 2) + "/" + sha256;
-    }
 
     /** False also if the store does not answer: then the step runs, and reports the problem itself. */
     static boolean isStored(ArtifactUse saved, Values values) {
@@ -228,7 +218,7 @@ public abstract class ArtifactStore {
                 return snapshot.index().isComplete();
             }
             var store = (ArtifactStore) place;
-            if (!store.size(key(saved.sha256())).equals(OptionalLong.of(saved.sizeBytes()))) return false;
+            if (!store.artifacts().has(new Blobs.Blob(saved.sha256(), saved.sizeBytes()))) return false;
             store.renewArtifact(saved.sha256());
             return true;
         } catch (IOException | RuntimeException failure) {
@@ -240,11 +230,11 @@ public abstract class ArtifactStore {
     /** A reader may lack the right to write, and still uses the cache. */
     private void renewArtifact(String sha256) {
         try {
-            renewAge(key(sha256));
-            renewAge(ProducerFile.key(sha256));
+            renewAge(artifacts().key(sha256));
+            renewAge(ProducerFile.key(this, sha256));
         } catch (IOException failure) {
             RunWarnings.warn(
-                    LOG, "Could not renew the age of " + location(key(sha256)) + ", which is in use: " + failure);
+                    LOG, "Could not renew the age of " + artifacts().location(sha256) + ", which is in use: " + failure);
         }
     }
 }

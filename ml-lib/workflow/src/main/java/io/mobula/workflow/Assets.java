@@ -237,13 +237,10 @@ public final class Assets {
         FolderSnapshot.storeOf(report.get()).ifPresent(files -> files.noteWriter(client.storage()));
         Optional<Duration> maxAge =
                 asset.statedAge().or(() -> store.current(address).flatMap(StoredVersion::maxAge));
-        var made = new StoredVersion(
-                asset.name(), report.get(), client.now(), maxAge, Optional.empty(), Map.of(), partition, Map.of());
-        var change = new Transaction();
+        var made = StoredVersion.ofSource(asset.name(), partition, report.get(), client.now(), maxAge);
+var change = new Transaction();
         if (asset.partitionSet().isPresent()) PartitionStore.declare(change, asset.name(), asset.partitionSet());
-        AssetStore.add(change, made);
-        store.journal().commit(change);
-        store.trim(address);
+        store.commit(change, made);
         return AssetVersion.of(made);
     }
 

@@ -32,25 +32,4 @@ public record PoolStatus(String name, OptionalInt slots, Duration interval, List
      * @param key may be empty
      */
     public record Use(String run, String step, String key, Priority priority, State state, Instant since) {}
-
-    static PoolStatus of(PoolView pool) {
-        List<Use> uses = pool.uses().stream()
-                .map(use -> new Use(
-                        use.run(),
-                        use.step(),
-                        use.ticket().key(),
-                        use.ticket().priority(),
-                        State.valueOf(use.state().name()),
-                        Instant.ofEpochMilli(use.sinceMillis())))
-                .toList();
-        return new PoolStatus(
-                pool.name(),
-                pool.size().stream()
-                        .mapToInt(PoolShares.Size::slots)
-                        .filter(slots -> slots < Integer.MAX_VALUE)
-                        .findFirst(),
-                pool.size().map(PoolShares.Size::interval).orElse(Duration.ZERO),
-                uses.stream().filter(use -> use.state == State.HOLDING).toList(),
-                uses.stream().filter(use -> use.state != State.HOLDING).toList());
-    }
 }

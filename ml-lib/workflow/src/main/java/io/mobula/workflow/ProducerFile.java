@@ -26,18 +26,13 @@ final class ProducerFile {
                 .toList();
         var producer =
                 new Artifact.Producer(tracker.step().run(), tracker.step().step(), inputs);
-        Path partial = artifact.store().newPartialFile();
-        try {
-            Files.write(partial, JsonMapper.shared().writeValueAsBytes(producer));
-            artifact.store().put(key(artifact.sha256()), partial);
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+        ArtifactStore store = artifact.store();
+store.keys().put(key(store, artifact.sha256()), JsonMapper.shared().writeValueAsBytes(producer));
     }
 
     /** Empty if the file is missing or damaged: the contents can be used without it. */
     static Optional<Artifact.Producer> read(Artifact<?> artifact) throws IOException {
-        Optional<InputStream> file = artifact.store().get(key(artifact.sha256()));
+        Optional<InputStream> file = artifact.store().get(key(artifact.store(), artifact.sha256()));
         if (file.isEmpty()) return Optional.empty();
         try (InputStream in = file.get()) {
             return Optional.ofNullable(JsonMapper.shared().readValue(in.readAllBytes(), Artifact.Producer.class));
@@ -46,7 +41,7 @@ final class ProducerFile {
         }
     }
 
-    static String key(String sha256) {
-        return ArtifactStore.key(sha256) + ".producer.json";
+    static String key(ArtifactStore store, String sha256) {
+return store.artifacts().key(sha256) + ".producer.json";
     }
 }

@@ -187,13 +187,9 @@ public final class VersionedFolder {
     private boolean append(Head head, FolderSnapshot files, String message) {
         VersionReport report = files.addTo(VersionReport.EMPTY).withMetadata(MESSAGE, message);
         Optional<Duration> maxAge = asset.statedAge().or(() -> head.version().flatMap(StoredVersion::maxAge));
-        var made = new StoredVersion(asset.name(), report, client.now(), maxAge, Optional.empty(), Map.of());
-        if (!isMain()) return pins.move(new Pin(PIN + branch, made, client.now(), ""), head.read());
-        Transaction change = head.read().expect(new Transaction());
-        AssetStore.add(change, made);
-        if (versions.journal().commit(change).isEmpty()) return false;
-        versions.trim(asset.name());
-        return true;
+        var made = StoredVersion.ofSource(asset.name(), Optional.empty(), report, client.now(), maxAge);
+        return isMain() ? versions.commit(head.read().expect(new Transaction()), made)
+           : pins.move(new Pin(PIN + branch, made, client.now(), ""), head.read());
     }
 
     private boolean isMain() {

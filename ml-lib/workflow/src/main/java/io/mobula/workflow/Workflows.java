@@ -32,7 +32,7 @@ import io.mobula.run.log.StoredFileSteps;
 import io.mobula.run.log.Value;
 import io.mobula.run.log.Values;
 import io.mobula.run.record.DryStart;
-import io.mobula.run.view.PoolView;
+import io.mobula.workflow.internal.PoolUses;
 import io.mobula.workflow.internal.Durations;
 import io.mobula.workflow.internal.SignalWait;
 import java.io.IOException;
@@ -342,7 +342,7 @@ public final class Workflows {
 
     /** The pools whose slots a live run holds or waits for, sorted by name. Reads the journals of all live runs. */
     public List<PoolStatus> pools() {
-        return PoolView.all(client).stream().map(PoolStatus::of).toList();
+        return PoolUses.all(client);
     }
 
     /**

@@ -143,7 +143,7 @@ class CacheKeyTest {
                                         .sha256()))
                 .catalog(Catalog.at(folder.toString()).store("shared").shareCache());
         Path model = artifacts.resolve(
-                ArtifactStore.key(Workflows.on(mobula).start(workflow, null).result()));
+                store.artifacts().key(Workflows.on(mobula).start(workflow, null).result()));
         Files.delete(model);
 
         try (Mobula other = Mobula.connect(ConnectOptions.embedded().withDirectory(otherHome))) {

@@ -1,5 +1,6 @@
 package io.mobula.workflow;
 
+import io.mobula.workflow.folder.Blobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -181,7 +182,7 @@ class PruneTest {
 
         FolderSnapshot later = save(store, "later");
         age();
-        Files.writeString(folder.resolve("folders/indexes/" + ArtifactStore.key(own.id())), "damaged");
+        Files.writeString(folder.resolve(Blobs.indexes(own.store().keys()).key(own.id())), "damaged");
         assertThrows(WorkflowException.class, () -> assets.prune(Prune.of(store)));
         assertTrue(isStored(later));
     }

@@ -1,5 +1,10 @@
 package io.mobula.workflow;
 
+import io.mobula.run.cli.TextTerminal;
+import io.mobula.workflow.cli.RefreshReports;
+import io.mobula.run.cli.Console;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Retry;
@@ -10,10 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code mobula assets refresh} does what its dry run has said, and its exit code tells whether all is made. */
+/** {@code mobula assets refresh} does what its plan has said, and its exit code tells whether all is made. */
 class RefreshCommandsTest extends OneSession {
     private static final Partitions DAYS =
             Partitions.days(LocalDate.of(2020, 3, 1), ZoneOffset.UTC).until(LocalDate.of(2020, 3, 6));
+
+    private static final LocalDate SECOND = LocalDate.of(2020, 3, 2);
+
+    /** The table of {@code mobula preview}. */
+    private String plan(Refresh refresh) {
+        var text = new StringWriter();
+        var terminal = new TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
+        new RefreshReports(new Console(terminal, false)).plan(Refreshes.on(mobula).explain(refresh));
+        return text.toString();
+    }
 
     private String assets(int exitCode, String line) {
         return call(new AssetsCommand(), exitCode, List.of(line.split(" ", -1)));
@@ -35,7 +50,7 @@ class RefreshCommandsTest extends OneSession {
                 List.of(
                         "raw|2020-03-02 … 2020-03-05 (4)|days|make: it is missing",
                         "sums|2020-03-02 … 2020-03-05 (4)|days|make: it is missing"),
-                assets(0, "refresh sums --from 2020-03-02 --to 2020-03-05 --input 5 --dry-run")
+                plan(Refresh.of("sums").from(SECOND).to(SECOND.plusDays(3)).inputJson("5"))
                         .lines()
                         .toList());
         assertContains("There are no refreshes", assets(0, "refreshes"));
@@ -57,10 +72,10 @@ class RefreshCommandsTest extends OneSession {
                         "refresh sums --partition 2020-03-04 --partition 2020-03-05 --partition 2020-03-06 --input 9"));
         assertContains(
                 "raw|2020-03-02, 2020-03-03|days|make: input has changed",
-                assets(0, "refresh days --from 2020-03-02 --input 9 --dry-run"));
+                plan(Refresh.of("days").from(SECOND).inputJson("9")));
         assertContains("4 of 4 done: 4 made", assets(0, "refresh sums --from 2020-03-02 --input 9"));
         assertContains("Nothing needs to be made", assets(0, "refresh sums --from 2020-03-02 --input 9"));
-        assertContains("Nothing needs to be made", assets(0, "refresh sums --from 2020-03-02 --input 9 --dry-run"));
+        assertEquals(List.of(), Refreshes.on(mobula).preview(Refresh.of("sums").from(SECOND).inputJson("9")));
         assertContains("refresh-1|sums from 2020-03-02 to 2020-03-05|failed|", assets(0, "refreshes"));
         assertContains(
                 "refresh-1 of sums from 2020-03-02 to 2020-03-05: failed", assets(0, "refreshes refresh-1 --cancel"));
@@ -73,7 +88,7 @@ class RefreshCommandsTest extends OneSession {
         "refresh a --to 2020-03-02 --partition x, not by both",
         "refresh a --from 2020-02-30, --from needs a date that exists",
         "refresh a --to 0000-01-01, the years 1 to 9999",
-        "refresh a --concurrency many, --concurrency needs a number",
+        "refresh a --concurrency many, is not an int",
         "refresh a --concurrency 0, from 1 to 256",
         "refresh a --concurrency 257, from 1 to 256",
         "refreshes --cancel, needs the id"

@@ -43,11 +43,8 @@ class OneReleaseArchitectureTest {
             "code/Engine.java",
             // Stored assets, steps and sweeps are compared with the program's code by the hashes that they have.
             "run/asset/ProducerFacts.java",
-            "run/asset/WantedFacts.java",
-            "run/cache/CapturedCode.java",
             "run/exec/CapturedFiles.java",
             "run/exec/ForeignCode.java",
-            "run/exec/TaskAssets.java",
             "workflow/library/WorkFacts.java",
             // Stored Python work keeps its archive and its states, and the hashes of its steps.
             "python/project/IgnoredList.java",

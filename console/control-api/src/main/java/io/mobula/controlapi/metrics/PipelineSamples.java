@@ -4,7 +4,7 @@ import io.mobula.controlapi.runs.WorkflowEnds;
 import io.mobula.notification.NotificationStatus;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
-import io.mobula.run.view.PoolView;
+import io.mobula.workflow.PoolStatus;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.TriggerStatus;
 import java.util.ArrayList;
@@ -100,21 +100,17 @@ record PipelineSamples(long nowMillis) {
     }
 
     /** Steps of paused runs do not count as waiting. */
-    List<Sample> ofPools(List<PoolView> pools) {
+    List<Sample> ofPools(List<PoolStatus> pools) {
         return limited("pools", pools, pool -> {
-            List<Long> waits = pool.uses().stream()
-                    .filter(use ->
-                            use.state() == PoolView.State.WAITING || use.state() == PoolView.State.WAITING_FOR_KEY)
-                    .map(PoolView.Use::sinceMillis)
+            List<Long> waits = pool.waiting().stream()
+                    .filter(use -> use.state() != PoolStatus.State.PAUSED)
+                    .map(use -> use.since().toEpochMilli())
                     .toList();
-            long holding = pool.uses().stream()
-                    .filter(use -> use.state() == PoolView.State.HOLDING)
-                    .count();
-            var samples = new ArrayList<>(List.of(
-                    Metric.POOL_STEPS.of((double) holding, "pool", pool.name(), "state", "holding"),
+var samples = new ArrayList<>(List.of(
+                    Metric.POOL_STEPS.of(pool.holding().size(), "pool", pool.name(), "state", "holding"),
                     Metric.POOL_STEPS.of(waits.size(), "pool", pool.name(), "state", "waiting"),
                     Metric.POOL_WAIT.of(longestSince(waits.stream()), "pool", pool.name())));
-            pool.size().ifPresent(size -> samples.add(Metric.POOL_SLOTS.of(size.slots(), "pool", pool.name())));
+            pool.slots().ifPresent(slots -> samples.add(Metric.POOL_SLOTS.of(slots, "pool", pool.name())));
             return samples;
         });
     }

@@ -13,7 +13,6 @@ import io.mobula.run.asset.RecipeStore;
 import io.mobula.run.log.Registration;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Values;
-import io.mobula.run.view.PoolView;
 import io.mobula.run.view.Words;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus;
@@ -28,6 +27,7 @@ import io.mobula.trigger.log.TriggerStore;
 import io.mobula.trigger.log.WaitingCauses;
 import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.Assets;
+import io.mobula.workflow.Workflows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
     /** Reads all live runs, and so only while a pool is in use. */
     private List<Sample> ofPools() {
         boolean unused = backend.journal().list(Streams.POOL.of(), "").isEmpty();
-        return now().ofPools(unused ? List.of() : PoolView.all(client()));
+        return now().ofPools(unused ? List.of() : Workflows.on(backend.session()).pools());
     }
 
     private List<Sample> ofAssets() {

@@ -1,5 +1,6 @@
 package io.mobula.controlapi.metrics;
 
+import java.util.OptionalInt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,7 +27,7 @@ import io.mobula.report.TaskRow;
 import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
-import io.mobula.run.view.PoolView;
+import io.mobula.workflow.PoolStatus;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.VersionLabel;
@@ -217,7 +218,7 @@ class MetricsTest {
                                 List.of("new"), Map.of("nightly", ends), List.of(running, succeeded), _ -> 3_000),
                         at.ofTriggers(List.of(new PipelineSamples.TriggerTimes(trigger, 0, Optional.of(45_000L)))),
                         at.ofPools(List.of(
-                                new PoolView("db", Optional.of(new PoolShares.Size(3, Duration.ZERO)), List.of()))),
+                                new PoolStatus("db", OptionalInt.of(3), Duration.ZERO, List.of(), List.of()))),
                         PipelineSamples.ofAssets(Collections.nCopies(
                                 PipelineSamples.MAX_OF_A_KIND + 1,
                                 new PipelineSamples.AssetState("orders", "missing", 0))))

@@ -248,8 +248,8 @@ public final class AssetReader implements Staleness.Records {
     }
 
     @Override
-    public boolean hasPresentForm(String asset, Producer producer) {
-        return wanted.hasPresentForm(asset, producer);
+    public boolean comparesReachedCode(String asset, Producer producer) {
+        return wanted.comparesReachedCode(asset, producer);
     }
 
     @Override

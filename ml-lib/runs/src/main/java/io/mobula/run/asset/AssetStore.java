@@ -54,14 +54,17 @@ public record AssetStore(RecordJournal journal) {
 
     /** Records a version of data from outside. It keeps the maximum age of the version before. */
     public void addSource(String asset, Optional<StoredPartition> partition, VersionReport report, long nowMillis) {
-        String address = AssetAddress.of(asset, partition);
-        Optional<Duration> maxAge = current(address).flatMap(StoredVersion::maxAge);
-        var change = new Transaction();
-        add(
-                change,
-                new StoredVersion(asset, report, nowMillis, maxAge, Optional.empty(), Map.of(), partition, Map.of()));
-        journal.commit(change);
-        trim(address);
+        Optional<Duration> maxAge = current(AssetAddress.of(asset, partition)).flatMap(StoredVersion::maxAge);
+        commit(new Transaction(), StoredVersion.ofSource(asset, partition, report, nowMillis, maxAge));
+    }
+
+    /** Commits a transaction together with a new version, and then drops old versions. Returns false after a conflict. */
+    @CanIgnoreReturnValue
+    public boolean commit(Transaction change, StoredVersion made) {
+        add(change, made);
+        if (journal.commit(change).isEmpty()) return false;
+        trim(made.address());
+        return true;
     }
 
     /**
@@ -75,11 +78,8 @@ public record AssetStore(RecordJournal journal) {
                 .filter(now -> now.version().equals(known.version()) && now.recordedMillis() == known.recordedMillis())
                 .isEmpty()) return false;
         var change = new Transaction();
-        if (learned.version().equals(known.version())) head.replace(change, learned);
-        else add(head.expect(change), learned);
-        if (journal.commit(change).isEmpty()) return false;
-        trim(known.address());
-        return true;
+        if (!learned.version().equals(known.version())) return commit(head.expect(change), learned);
+return journal.commit(head.replace(change, learned)).isPresent();
     }
 
     /** The newest version, with all its checks. */

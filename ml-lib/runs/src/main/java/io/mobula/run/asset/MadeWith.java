@@ -51,13 +51,9 @@ public record MadeWith(
                 facts.used());
     }
 
-    /** For work whose reads are unknown, so that all files of its projects must count. */
-    public MadeWith inEarlierForm() {
-        return new MadeWith(fixed, inputs, chosenInputs, Optional.empty(), used);
-    }
 
-    /** Whether both have the facts that replace all earlier hashes. */
-    boolean hasPresentForm(ProducerFacts now) {
+    /** Whether only the reached code of projects counts. Otherwise each project counts as a whole. */
+    boolean comparesReachedCode(ProducerFacts now) {
         return reached.isPresent() && now.reached().isPresent();
     }
 
@@ -75,8 +71,8 @@ public record MadeWith(
     /** One phrase for each fact that a new run would have otherwise, in the words of a plan. */
     List<String> differencesTo(ProducerFacts now, Wanted wanted) {
         var all = new ArrayList<String>();
-        StoredFingerprint before = hasPresentForm(now) ? reached.orElseThrow() : fixed;
-        StoredFingerprint after = hasPresentForm(now) ? now.reached().orElseThrow() : now.fixed();
+        StoredFingerprint before = comparesReachedCode(now) ? reached.orElseThrow() : fixed;
+        StoredFingerprint after = comparesReachedCode(now) ? now.reached().orElseThrow() : now.fixed();
         if (!before.equals(after)) all.addAll(named(after, now.step()).differencesFrom(named(before, now.step())));
         else if (used.isPresent() && now.used().isPresent())
             all.addAll(KeyFacts.differences(named(now.used().get(), now.step()), named(used.get(), now.step())));

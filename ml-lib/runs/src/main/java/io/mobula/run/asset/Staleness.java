@@ -77,7 +77,7 @@ public final class Staleness {
         }
 
         /** Whether those differences replace the comparison of the {@linkplain #registeredCode registered code}. */
-        default boolean hasPresentForm(String asset, Producer producer) {
+        default boolean comparesReachedCode(String asset, Producer producer) {
             return false;
         }
 
@@ -177,7 +177,7 @@ public final class Staleness {
         List<String> differences = records.differences(made.asset(), step);
         boolean hasOtherCode = records.registeredCode(step.workflow(), CodeKey.ofCode(step.step(), made.asset()))
                 .filter(code -> !code.equals(step.code()))
-                .filter(_ -> !differences.isEmpty() || !records.hasPresentForm(made.asset(), step))
+                .filter(_ -> !differences.isEmpty() || !records.comparesReachedCode(made.asset(), step))
                 .isPresent();
         if (hasOtherCode || !moved.isEmpty()) changes.add(new Reason(Kind.CODE_CHANGED, step.workflow()));
         for (String phrase : differences) changes.add(new Reason(Kind.STEP_CHANGED, phrase));

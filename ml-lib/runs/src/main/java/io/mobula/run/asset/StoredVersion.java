@@ -66,6 +66,12 @@ public record StoredVersion(
         this(asset, report, recordedMillis, maxAge, producer, inputs, Optional.empty(), Map.of());
     }
 
+    /** A version of data from outside. */
+    public static StoredVersion ofSource(
+            String asset, Optional<StoredPartition> partition, VersionReport report, long nowMillis, Optional<Duration> maxAge) {
+        return new StoredVersion(asset, report, nowMillis, maxAge, Optional.empty(), Map.of(), partition, Map.of());
+    }
+
     /** A version that is the same for equal records. */
     public static String digest(HashInput contents) {
         return Digests.shortHex(contents.toBytes());
@@ -148,8 +154,7 @@ public record StoredVersion(
 
     /** The version of a source whose files now have these contents. */
     public StoredVersion withFiles(Located files, long nowMillis) {
-        VersionReport found = files.addTo(VersionReport.EMPTY);
-        return new StoredVersion(asset, found, nowMillis, maxAge, Optional.empty(), Map.of(), partition, Map.of());
+        return ofSource(asset, partition, files.addTo(VersionReport.EMPTY), nowMillis, maxAge);
     }
 
     StoredVersion withLater(List<CheckResult> checks) {

@@ -105,10 +105,10 @@ public final class WantedFacts {
         return differences;
     }
 
-    /** Whether the fingerprint alone decides, and not the {@linkplain Producer#code hash of earlier releases}. */
-    boolean hasPresentForm(String asset, Producer producer) {
+    /** Whether the fingerprint alone decides, and not the {@linkplain Producer#code hash of the whole code}. */
+    boolean comparesReachedCode(String asset, Producer producer) {
         return nearest(asset, producer)
-                .filter(now -> producer.madeWith().orElseThrow().hasPresentForm(now.facts))
+                .filter(now -> producer.madeWith().orElseThrow().comparesReachedCode(now.facts))
                 .isPresent();
     }
 

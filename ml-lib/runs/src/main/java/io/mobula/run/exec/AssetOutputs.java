@@ -94,8 +94,7 @@ final class AssetOutputs {
             kept.add(current.get());
         }
         if (!run.hooks().isDryRun() && !kept.isEmpty()) {
-            Optional<StepReads> used =
-                    readsOfAssets(Optional.of(reads), kept.stream().map(StoredVersion::report));
+            StepReads used = readsOfAssets(reads, kept.stream().map(StoredVersion::report));
             kept.forEach(made -> confirm(made, used));
         }
         return Optional.of(versions.isEmpty() ? List.of() : madeEntry(versions));
@@ -108,18 +107,18 @@ final class AssetOutputs {
     }
 
     /** The key of the cache shows that the present work gives this version too, even if a step whose result it reads has other code. */
-    private void confirm(StoredVersion made, Optional<StepReads> reads) {
+    private void confirm(StoredVersion made, StepReads reads) {
         Producer now = run.assets.describe(made.producer().orElseThrow(), scope, made.asset(), reads);
         StoredVersion confirmed = made.withProducer(now).withFlaw(Optional.empty());
         if (!confirmed.equals(made)) run.assets.store.correct(made, confirmed);
     }
 
-    /** The reads that each of the step's assets stores. Empty if the step's host has not looked at its files. */
-    private Optional<StepReads> readsOfAssets(Optional<StepReads> own, Stream<VersionReport> made) {
-        Optional<StepReads> all = own.map(its -> run.assets.reads.forAsset(
-                withoutAssets(its, made.flatMap(report -> report.location().stream())),
+    /** The reads that each of the step's assets stores. */
+    private StepReads readsOfAssets(StepReads own, Stream<VersionReport> made) {
+        StepReads all = run.assets.reads.forAsset(
+                withoutAssets(own, made.flatMap(report -> report.location().stream())),
                 scope.producer.before(),
-                MAX_BYTES_OF_READS / declared.produces().size()));
+                MAX_BYTES_OF_READS / declared.produces().size());
         if (TaskReads.areCut(all))
             run.warnings.event(scope.path(), "this step " + TaskReads.TOO_MANY).ifPresent(run.writer::append);
         return all;
@@ -194,7 +193,7 @@ final class AssetOutputs {
         var change = new Transaction();
         var versions = new TreeMap<String, String>();
         Optional<Failure> blocked = Optional.empty();
-        Optional<StepReads> reads = readsOfAssets(success.reads(), reports.byAsset().values().stream());
+        StepReads reads = readsOfAssets(success.reads().orElseThrow(), reports.byAsset().values().stream());
         for (TaskAssets.Output output : declared.produces()) {
             StoredVersion made =
                     version(output, success.value(), reads, reports, cacheKey).begunAt(attempt.atMillis());
@@ -226,7 +225,7 @@ final class AssetOutputs {
     }
 
     private StoredVersion version(
-            TaskAssets.Output output, Value result, Optional<StepReads> reads, StepReports reports, String cacheKey) {
+            TaskAssets.Output output, Value result, StepReads reads, StepReports reports, String cacheKey) {
         VersionReport report = reports.of(output.name());
         if (report.version().isEmpty()) {
             boolean isNew = output.isNewEachTime() || reports.isResultEmpty() || result.equals(Value.NOTHING);

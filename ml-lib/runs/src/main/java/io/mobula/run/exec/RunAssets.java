@@ -79,14 +79,9 @@ final class RunAssets {
         return Optional.ofNullable(made.get(asset)).map(Timed::value);
     }
 
-    /**
-     * The producer with the fingerprint of a version that the step of this scope makes. Plain code has only its reads.
-     *
-     * @param used empty if the step's host has not looked at its files
-     */
-    Producer describe(Producer producer, Scope scope, String asset, Optional<StepReads> used) {
-        return producer.with(madeWith(scope, asset).map(facts -> used.isPresent() ? facts : facts.inEarlierForm()))
-                .withReads(used);
+    /** The producer with the fingerprint of a version that the step of this scope makes. Plain code has only its reads. */
+    Producer describe(Producer producer, Scope scope, String asset, StepReads used) {
+        return producer.with(madeWith(scope, asset)).withReads(Optional.of(used));
     }
 
     /** A hash of the steps without assets before the step of this scope, and of the inputs that reach them. */

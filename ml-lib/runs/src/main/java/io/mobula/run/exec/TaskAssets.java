@@ -37,7 +37,8 @@ public record TaskAssets(
     /**
      * An asset that the task produces.
      *
-     * @param code the version of the task's code, with all of its projects. It decides only for assets of earlier releases
+     * @param code the version of the task's code, with all of its projects. It decides if {@link
+     *     io.mobula.run.asset.ProducerFacts#reached} is not known
      * @param settings a digest of the stated version of the code, and of the rules for partitions
      */
     public record Output(

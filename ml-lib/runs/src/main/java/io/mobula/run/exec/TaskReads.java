@@ -61,8 +61,8 @@ final class TaskReads {
     }
 
     /** Whether some of the reads were dropped, so that the step must warn. */
-    static boolean areCut(Optional<StepReads> reads) {
-        return reads.filter(all -> all.unseen().contains(ReadTracker.TOO_MANY)).isPresent();
+    static boolean areCut(StepReads reads) {
+        return reads.unseen().contains(ReadTracker.TOO_MANY);
     }
 
     /** Names the files that the step may have read without a record. */

@@ -26,10 +26,6 @@ public final class Words {
         return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : several);
     }
 
-    /** The first items of a list, such as "a, b, c and 4 more". */
-    public static String firstOf(List<String> items, int maxShown) {
-        return ShortText.firstOf(items, maxShown);
-    }
 
     public static String of(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT);

@@ -58,7 +58,7 @@ record BackfillActions(Console console) {
                             names = "--concurrency",
                             paramLabel = "N",
                             description = "The runs that are under way at once. Default: 4.")
-                    Optional<String> concurrency,
+                    Optional<Integer> concurrency,
             @Option(
                             names = "--input",
                             paramLabel = "JSON",
@@ -81,7 +81,7 @@ record BackfillActions(Console console) {
         backfill = zone.map(ZoneNames::parse).map(backfill::zone).orElse(backfill);
         backfill = input.map(backfill::inputJson).orElse(backfill);
         backfill = concurrency
-                .map(BackfillActions::number)
+                
                 .map(backfill::concurrency)
                 .orElse(backfill);
         Mobula mobula = console.connect("backfills");
@@ -167,10 +167,6 @@ record BackfillActions(Console console) {
         return Backfill.between(name, from.get(), to.get());
     }
 
-    private static int number(String text) {
-        if (text.matches("\\d{1,9}")) return Integer.parseInt(text);
-        throw new IllegalArgumentException("--concurrency needs a number, and not '" + PrintableText.of(text) + "'");
-    }
 
     private int await(Backfills backfills, String id) {
         var printedNanos = new AtomicLong(System.nanoTime());

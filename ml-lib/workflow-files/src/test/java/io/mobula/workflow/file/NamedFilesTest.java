@@ -233,7 +233,7 @@ class NamedFilesTest extends FileTests {
         store.correct(
                 made,
                 made.withProducer(
-                        step.with(step.madeWith().map(MadeWith::inEarlierForm)).withReads(Optional.empty())));
+                        step.with(step.madeWith().map(all -> new MadeWith(all.fixed(), all.inputs(), all.chosenInputs(), Optional.empty(), all.used()))).withReads(Optional.empty())));
         assertEquals(List.of(), status().reasons());
         applyCopy("; true");
         assertFalse(status().reasons().isEmpty());

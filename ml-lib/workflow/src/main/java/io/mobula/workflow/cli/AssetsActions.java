@@ -238,17 +238,16 @@ public record AssetsActions(Console console, Function<String, WorkflowException>
             @Option(names = "--partition", paramLabel = "KEY", description = "Only this partition.") @Nullable
                     List<String> keys,
             @Option(names = "--concurrency", paramLabel = "N", description = "Runs at once. Default: 8.")
-                    Optional<String> concurrency,
+                    Optional<Integer> concurrency,
             @Option(
                             names = "--input",
                             paramLabel = "JSON",
                             description = "The input of the asset's workflow. Default: that of its schedule.")
                     Optional<String> input,
-            @Option(names = "--force", description = "Make it even if it is fresh.") boolean isForced,
-            @Option(names = "--dry-run", hidden = true) boolean isDryRun) {
+            @Option(names = "--force", description = "Make it even if it is fresh.") boolean isForced) {
         var options = new RefreshOptions(from, to, keys, concurrency, input);
         Refresh refresh = isForced ? options.refresh(name).force() : options.refresh(name);
-        return options.run(console, console.connect("assets"), refresh, isDryRun);
+        return RefreshOptions.run(console, console.connect("assets"), refresh);
     }
 
     @Command(name = "accept", description = "Mark a stale asset as fresh, without making it again.")

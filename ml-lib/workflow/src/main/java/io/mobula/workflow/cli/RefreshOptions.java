@@ -17,7 +17,7 @@ public record RefreshOptions(
         Optional<String> from,
         Optional<String> to,
         @Nullable List<String> keys,
-        Optional<String> concurrency,
+        Optional<Integer> concurrency,
         Optional<String> input) {
     public Refresh refresh(String asset) {
         Refresh refresh = Refresh.of(asset);
@@ -25,22 +25,15 @@ public record RefreshOptions(
         if (to.isPresent()) refresh = refresh.to(DateArguments.date("--to", to.get()));
         if (keys != null) refresh = refresh.partitions(keys.toArray(String[]::new));
         if (input.isPresent()) refresh = refresh.inputJson(input.get());
-        if (concurrency.isEmpty()) return refresh;
-        if (!concurrency.get().matches("\\d{1,9}"))
-            throw new IllegalArgumentException(
-                    "--concurrency needs a number, and not '" + PrintableText.of(concurrency.get()) + "'");
-        return refresh.concurrency(Integer.parseInt(concurrency.get()));
+        return concurrency.map(refresh::concurrency).orElse(refresh);
     }
 
-    /** Prints the plan or carries it out, and returns the exit code. */
-    public int run(Console console, Mobula mobula, Refresh refresh, boolean isDryRun) {
+    /** Carries the refresh out, and returns the exit code. */
+static int run(Console console, Mobula mobula, Refresh refresh) {
         Refreshes refreshes = Refreshes.on(mobula);
         var reports = new RefreshReports(console);
         SequencedMap<Refreshes.Job, List<String>> jobs = refreshes.explain(refresh);
-        if (isDryRun) {
-            reports.plan(jobs);
-            return 0;
-        }
+        
         String id = refreshes.start(refresh);
         console.terminal().recordChange("startRefresh", id);
         reports.reasons(jobs);

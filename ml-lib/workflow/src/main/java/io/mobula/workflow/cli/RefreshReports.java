@@ -86,10 +86,6 @@ public record RefreshReports(Console console) {
     }
 
     public void plan(SequencedMap<Refreshes.Job, List<String>> jobs) {
-        if (jobs.isEmpty()) {
-            console.print("Nothing needs to be made.");
-            return;
-        }
         var groups = new LinkedHashMap<List<String>, List<Refreshes.Job>>();
         for (Refreshes.Job job : jobs.keySet()) {
             String action =

@@ -1,5 +1,6 @@
 package io.mobula.workflow.cli;
 
+import io.mobula.run.view.Words;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
 import io.mobula.workflow.Graph;
@@ -48,7 +49,7 @@ final class SvgGraph {
         Map<String, Label> labels = labels(graph, run.steps());
         var whole = new Label();
         whole.title = run.id();
-        whole.note = word(run.status().state());
+        whole.note = Words.of(run.status().state());
         labels.put("", whole);
         var nodes = new ArrayList<>(List.of(new GraphLayout.Node("", List.of(), whole.chars())));
         for (Graph.Node node : graph.nodes())
@@ -102,7 +103,7 @@ final class SvgGraph {
         for (Graph.Node node : graph.nodes()) {
             Label label = Objects.requireNonNull(labels.get(node.path()));
             label.title = StepPaths.title(node.path(), paths)
-                    + (node.kind() == Graph.Kind.TASK ? "" : " (" + word(node.kind()) + ")");
+                    + (node.kind() == Graph.Kind.TASK ? "" : " (" + Words.of(node.kind()) + ")");
             label.note = describe(label.states);
         }
         return labels;
@@ -147,7 +148,7 @@ final class SvgGraph {
         if (states.isEmpty()) return "not started";
         boolean single = states.size() == 1 && states.containsValue(1);
         return states.entrySet().stream()
-                .map(count -> (single ? "" : count.getValue() + " ") + word(count.getKey()))
+                .map(count -> (single ? "" : count.getValue() + " ") + Words.of(count.getKey()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -156,9 +157,5 @@ final class SvgGraph {
         return name.codePoints()
                 .mapToObj(c -> c > '~' || "<>&".indexOf(c) >= 0 ? "&#" + c + ";" : Character.toString(c))
                 .collect(Collectors.joining());
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

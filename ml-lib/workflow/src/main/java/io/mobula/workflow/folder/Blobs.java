@@ -1,5 +1,6 @@
 package io.mobula.workflow.folder;
 
+import java.util.function.Supplier;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.Digests;
 import io.mobula.workflow.Artifact;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of one kind in a store, by their hashes. They lie apart from plain artifacts.
+ * The contents of one kind in a store, by their hashes.
  *
  * @param folder the beginning of all keys
  */
@@ -28,7 +29,12 @@ public record Blobs(StoreKeys store, String folder) {
     /** Stored contents. */
     public record Blob(String sha256, long sizeBytes) {}
 
-    /** Files and pages. */
+    /** Plain artifacts, which no prune deletes. */
+    public static Blobs artifacts(StoreKeys store) {
+        return new Blobs(store, "");
+    }
+
+    /** The files and pages of snapshots. */
     public static Blobs contents(StoreKeys store) {
         return new Blobs(store, "folders/contents/");
     }
@@ -41,6 +47,7 @@ public record Blobs(StoreKeys store, String folder) {
         return HASH.matcher(text).matches();
     }
 
+    /** The first two digits form a folder, so that no folder gets too many files. */
     public String key(String sha256) {
         return folder + sha256.substring(0, 2) + "/" + sha256;
     }
@@ -69,23 +76,26 @@ public record Blobs(StoreKeys store, String folder) {
         return store.size(key(blob.sha256())).orElse(-1) == blob.sizeBytes();
     }
 
-    /**
-     * Streams the contents to the reader, and then verifies their hash.
-     *
-     * @param what names the contents in messages
-     */
+    /** @param what names a part of a snapshot in messages */
     public <R extends @Nullable Object> R read(String sha256, String what, Artifact.Reader<R> reader)
             throws IOException {
-        try (InputStream source = store.get(key(sha256)).orElseThrow(() -> missing(sha256, what))) {
+        return read(sha256, () -> missing(sha256, what), () -> damaged(sha256, what), reader);
+    }
+
+    /** Streams the contents to the reader, and then verifies their hash. */
+    public <R extends @Nullable Object> R read(
+            String sha256, Supplier<RuntimeException> missing, Supplier<RuntimeException> damaged, Artifact.Reader<R> reader)
+            throws IOException {
+        try (InputStream source = store.get(key(sha256)).orElseThrow(missing)) {
             var verified = new VerifiedInput(source);
             R result;
             try {
                 result = reader.readFrom(new BufferedInputStream(verified));
             } catch (IOException | RuntimeException failure) {
-                if (verified.explains(failure, sha256)) throw damaged(sha256, what);
+                if (verified.explains(failure, sha256)) throw damaged.get();
                 throw failure;
             }
-            if (!verified.hasHash(sha256)) throw damaged(sha256, what);
+            if (!verified.hasHash(sha256)) throw damaged.get();
             return result;
         }
     }
