@@ -22,7 +22,7 @@ public interface Migration {
     /**
      * Converts a record from outside the journal, such as one within a saved value.
      *
-     * <p>Failure: {@link IllegalArgumentException} if the bytes fit no format. Its message begins with "it".
+     * <p>Failure: {@link UnreadableRecord} or {@link IllegalArgumentException} if the bytes fit no format.
      *
      * @param kind the number of the kind that the reader expects
      */

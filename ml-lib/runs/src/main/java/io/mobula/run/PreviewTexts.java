@@ -1,17 +1,16 @@
 package io.mobula.run;
 
-import io.mobula.run.log.ShortText;
 import io.mobula.run.exec.PreviewNotes;
 import io.mobula.run.exec.StepDifference;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.Failure;
 import io.mobula.run.log.RunHistory;
+import io.mobula.run.log.ShortText;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.StoredFingerprint;
 import io.mobula.run.view.StepView;
-import io.mobula.run.view.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -10,8 +10,6 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Value;
 import io.mobula.workflow.artifact.ArtifactErrors;
 import io.mobula.workflow.artifact.ArtifactLineage;
-import io.mobula.workflow.artifact.VerifiedInput;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -120,7 +118,7 @@ public final class Artifact<T> {
     @CanIgnoreReturnValue
     public <R extends @Nullable Object> R read(Reader<R> reader) throws IOException {
         R result = store.artifacts().read(sha256, this::missing, this::damaged, reader);
-Optional<ArtifactTracker> step = ArtifactTracker.find();
+        Optional<ArtifactTracker> step = ArtifactTracker.find();
         if (step.isPresent()) step.get().add(use(ArtifactLineage.origin(this), Value.NOTHING));
         return result;
     }

@@ -1,31 +1,26 @@
 package io.mobula.workflow;
 
-import io.mobula.workflow.folder.Blobs;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.files.Location;
 import io.mobula.json.JsonRules;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.ArtifactUse;
-import io.mobula.run.log.Digests;
 import io.mobula.run.log.RunWarnings;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.log.Values;
 import io.mobula.workflow.artifact.KeptArtifacts;
+import io.mobula.workflow.folder.Blobs;
 import io.mobula.workflow.folder.StoreKeys;
 import io.mobula.workflow.folder.StoreUsers;
 import io.mobula.workflow.spi.StorageModule;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -168,10 +163,10 @@ public abstract class ArtifactStore {
     protected void renewAge(String key) throws IOException {}
 
     final Blobs artifacts() {
-return Blobs.artifacts(keys());
-}
+        return Blobs.artifacts(keys());
+    }
 
-final StoreKeys keys() {
+    final StoreKeys keys() {
         return new KeysOfStore(this);
     }
 
@@ -196,8 +191,8 @@ final StoreKeys keys() {
     private <T> Artifact<T> save(String name, Optional<Class<T>> jsonType, Writer contents) throws IOException {
         StepPaths.checkName(name);
         Blobs.Blob blob = artifacts().write(contents);
-var artifact = new Artifact<>(this, name, blob.sha256(), blob.sizeBytes(), jsonType);
-Optional<ArtifactTracker> step = ArtifactTracker.find();
+        var artifact = new Artifact<>(this, name, blob.sha256(), blob.sizeBytes(), jsonType);
+        Optional<ArtifactTracker> step = ArtifactTracker.find();
         if (step.isPresent()) {
             ArtifactTracker tracker = step.get();
             ProducerFile.write(artifact, tracker);
@@ -205,7 +200,6 @@ Optional<ArtifactTracker> step = ArtifactTracker.find();
         }
         return artifact;
     }
-
 
     /** False also if the store does not answer: then the step runs, and reports the problem itself. */
     static boolean isStored(ArtifactUse saved, Values values) {
@@ -234,7 +228,8 @@ Optional<ArtifactTracker> step = ArtifactTracker.find();
             renewAge(ProducerFile.key(this, sha256));
         } catch (IOException failure) {
             RunWarnings.warn(
-                    LOG, "Could not renew the age of " + artifacts().location(sha256) + ", which is in use: " + failure);
+                    LOG,
+                    "Could not renew the age of " + artifacts().location(sha256) + ", which is in use: " + failure);
         }
     }
 }

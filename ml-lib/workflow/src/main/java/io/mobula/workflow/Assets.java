@@ -238,7 +238,7 @@ public final class Assets {
         Optional<Duration> maxAge =
                 asset.statedAge().or(() -> store.current(address).flatMap(StoredVersion::maxAge));
         var made = StoredVersion.ofSource(asset.name(), partition, report.get(), client.now(), maxAge);
-var change = new Transaction();
+        var change = new Transaction();
         if (asset.partitionSet().isPresent()) PartitionStore.declare(change, asset.name(), asset.partitionSet());
         store.commit(change, made);
         return AssetVersion.of(made);

@@ -1,8 +1,6 @@
 package io.mobula.workflow;
 
 import io.mobula.api.Priority;
-import io.mobula.run.log.PoolShares;
-import io.mobula.run.view.PoolView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

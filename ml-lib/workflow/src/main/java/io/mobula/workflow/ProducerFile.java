@@ -5,8 +5,6 @@ import io.mobula.run.log.ArtifactUse;
 import io.mobula.workflow.artifact.ArtifactLineage;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -27,7 +25,7 @@ final class ProducerFile {
         var producer =
                 new Artifact.Producer(tracker.step().run(), tracker.step().step(), inputs);
         ArtifactStore store = artifact.store();
-store.keys().put(key(store, artifact.sha256()), JsonMapper.shared().writeValueAsBytes(producer));
+        store.keys().put(key(store, artifact.sha256()), JsonMapper.shared().writeValueAsBytes(producer));
     }
 
     /** Empty if the file is missing or damaged: the contents can be used without it. */
@@ -42,6 +40,6 @@ store.keys().put(key(store, artifact.sha256()), JsonMapper.shared().writeValueAs
     }
 
     static String key(ArtifactStore store, String sha256) {
-return store.artifacts().key(sha256) + ".producer.json";
+        return store.artifacts().key(sha256) + ".producer.json";
     }
 }

@@ -188,8 +188,9 @@ public final class VersionedFolder {
         VersionReport report = files.addTo(VersionReport.EMPTY).withMetadata(MESSAGE, message);
         Optional<Duration> maxAge = asset.statedAge().or(() -> head.version().flatMap(StoredVersion::maxAge));
         var made = StoredVersion.ofSource(asset.name(), Optional.empty(), report, client.now(), maxAge);
-        return isMain() ? versions.commit(head.read().expect(new Transaction()), made)
-           : pins.move(new Pin(PIN + branch, made, client.now(), ""), head.read());
+        return isMain()
+                ? versions.commit(head.read().expect(new Transaction()), made)
+                : pins.move(new Pin(PIN + branch, made, client.now(), ""), head.read());
     }
 
     private boolean isMain() {

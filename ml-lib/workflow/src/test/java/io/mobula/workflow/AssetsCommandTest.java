@@ -176,7 +176,11 @@ class AssetsCommandTest {
         Workflows.on(mobula).register(REGIONS);
         assets("add-partitions regions north south");
         assertContains("north, south|missing", assets("partitions regional"));
-        assertEquals(List.of("north", "south"), Refreshes.on(mobula).preview(Refresh.of("regional")).stream().flatMap(job -> job.partition().stream()).toList());
+        assertEquals(
+                List.of("north", "south"),
+                Refreshes.on(mobula).preview(Refresh.of("regional")).stream()
+                        .flatMap(job -> job.partition().stream())
+                        .toList());
         assertContains("1 of 1 done: 1 made", assets("refresh regional --partition north"));
         assertContains("1 fresh, 0 stale, 0 blocked, 1 missing", assets("partitions regional"));
         assertContains("1 of 1 done: 1 made", assets("refresh regional"));

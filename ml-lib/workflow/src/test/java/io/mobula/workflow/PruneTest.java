@@ -1,6 +1,5 @@
 package io.mobula.workflow;
 
-import io.mobula.workflow.folder.Blobs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,6 +17,7 @@ import io.mobula.run.log.StepCache;
 import io.mobula.run.log.Value;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.catalog.CacheFiles;
+import io.mobula.workflow.folder.Blobs;
 import io.mobula.workflow.folder.Pruner;
 import io.mobula.workflow.folder.StoreKeys;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.mobula.workflow;
 
-import io.mobula.run.cli.TextTerminal;
-import io.mobula.workflow.cli.RefreshReports;
-import io.mobula.run.cli.Console;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.Retry;
+import io.mobula.run.cli.Console;
+import io.mobula.run.cli.TextTerminal;
+import io.mobula.workflow.cli.RefreshReports;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -26,7 +26,8 @@ class RefreshCommandsTest extends OneSession {
     private String plan(Refresh refresh) {
         var text = new StringWriter();
         var terminal = new TextTerminal(new PrintWriter(text), new PrintWriter(text), mobula);
-        new RefreshReports(new Console(terminal, false)).plan(Refreshes.on(mobula).explain(refresh));
+        new RefreshReports(new Console(terminal, false))
+                .plan(Refreshes.on(mobula).explain(refresh));
         return text.toString();
     }
 
@@ -75,7 +76,9 @@ class RefreshCommandsTest extends OneSession {
                 plan(Refresh.of("days").from(SECOND).inputJson("9")));
         assertContains("4 of 4 done: 4 made", assets(0, "refresh sums --from 2020-03-02 --input 9"));
         assertContains("Nothing needs to be made", assets(0, "refresh sums --from 2020-03-02 --input 9"));
-        assertEquals(List.of(), Refreshes.on(mobula).preview(Refresh.of("sums").from(SECOND).inputJson("9")));
+        assertEquals(
+                List.of(),
+                Refreshes.on(mobula).preview(Refresh.of("sums").from(SECOND).inputJson("9")));
         assertContains("refresh-1|sums from 2020-03-02 to 2020-03-05|failed|", assets(0, "refreshes"));
         assertContains(
                 "refresh-1 of sums from 2020-03-02 to 2020-03-05: failed", assets(0, "refreshes refresh-1 --cancel"));

@@ -12,6 +12,8 @@ import static io.mobula.migration.ValueForms.FAILURE;
 import static io.mobula.migration.ValueForms.FILE;
 import static io.mobula.migration.ValueForms.VALUE;
 
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
 import java.util.List;
 
 /**

@@ -3,6 +3,10 @@ package io.mobula.migration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.CanIgnoreReturnValue;
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireType;
+import io.mobula.api.spi.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +19,17 @@ import org.jspecify.annotations.Nullable;
  * a text or a nested message. A missing field reads as zero or as empty.
  */
 final class Fields {
-    /** A tag has one of the following wire types in this many low bits, and the number of the field above them. */
-    private static final int TYPE_BITS = 3;
-
-    private static final int VARINT = 0;
-    private static final int EIGHT_BYTES = 1;
-    private static final int WITH_LENGTH = 2;
-
     private final Map<Integer, List<Object>> values = new TreeMap<>();
 
     static Fields read(WireReader in) {
         var fields = new Fields();
         while (in.hasMore()) {
             int tag = in.smallVarint();
-            int number = tag >>> TYPE_BITS;
-            switch (tag & ((1 << TYPE_BITS) - 1)) {
-                case VARINT -> fields.add(number, in.varint());
-                case EIGHT_BYTES -> fields.addValue(number, Double.longBitsToDouble(in.eightBytes()));
-                case WITH_LENGTH -> fields.addValue(number, in.withLength());
+            int number = WireType.fieldOf(tag);
+            switch (WireType.of(tag)) {
+                case WireType.VARINT -> fields.add(number, in.varint());
+                case WireType.EIGHT_BYTES -> fields.addValue(number, Double.longBitsToDouble(in.eightBytes()));
+                case WireType.WITH_LENGTH -> fields.addValue(number, in.withLength());
                 default -> throw new UnreadableRecord("its field " + number + " has an unknown type");
             }
         }
@@ -133,13 +130,13 @@ final class Fields {
 
     private static void write(int field, Object value, WireWriter out) {
         if (value instanceof Long number) {
-            out.varint(field << TYPE_BITS | VARINT);
+            out.tag(field, WireType.VARINT);
             out.varint(number);
         } else if (value instanceof Double number) {
-            out.varint(field << TYPE_BITS | EIGHT_BYTES);
+            out.tag(field, WireType.EIGHT_BYTES);
             out.eightBytes(Double.doubleToRawLongBits(number));
         } else {
-            out.varint(field << TYPE_BITS | WITH_LENGTH);
+            out.tag(field, WireType.WITH_LENGTH);
             out.withLength((byte[]) value);
         }
     }

@@ -1,5 +1,7 @@
 package io.mobula.migration;
 
+import io.mobula.api.spi.WireReader;
+
 /** How an earlier release wrote one value. */
 interface Form {
     /** An integer, a flag, or a constant of an enum. */

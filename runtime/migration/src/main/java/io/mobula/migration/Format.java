@@ -1,5 +1,8 @@
 package io.mobula.migration;
 
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
+
 /** How an earlier release wrote one kind of record as a whole. */
 interface Format {
     int POSITIONAL = 1;

@@ -1,5 +1,6 @@
 package io.mobula.migration;
 
+import io.mobula.api.spi.UnreadableRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.mobula.migration;
 
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 

@@ -15,6 +15,8 @@ import static io.mobula.migration.ProgressFormats.NANOS;
 import static io.mobula.migration.ValueForms.FILE;
 import static io.mobula.migration.ValueForms.VALUE;
 
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
 import io.mobula.migration.Layout.Variant;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,9 @@ import java.util.Map;
 /** The earlier formats of sweeps, training runs and the control API. */
 final class LibraryFormats {
     /** A number that was always zero, and has no field today. */
-    private static final Layout ZERO = (in, _) -> in.varint();
+    private static final Layout ZERO = (in, _) -> {
+        var _ = in.varint();
+    };
 
     /** Both variants were written as a value, and the inline one as a value without files. It holds a whole record. */
     private static final Format ENVELOPE = positional(oneOf(

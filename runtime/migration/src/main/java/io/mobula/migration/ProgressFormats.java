@@ -13,6 +13,8 @@ import static io.mobula.migration.Layout.number;
 import static io.mobula.migration.Layout.oneOf;
 import static io.mobula.migration.Layout.text;
 
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireWriter;
 import io.mobula.migration.Layout.Variant;
 import java.time.Duration;
 

@@ -1,5 +1,6 @@
 package io.mobula.migration;
 
+import io.mobula.api.spi.UnreadableRecord;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;

@@ -4,9 +4,9 @@ import io.mobula.controlapi.runs.WorkflowEnds;
 import io.mobula.notification.NotificationStatus;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
-import io.mobula.workflow.PoolStatus;
 import io.mobula.run.view.Words;
 import io.mobula.trigger.TriggerStatus;
+import io.mobula.workflow.PoolStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -106,7 +106,7 @@ record PipelineSamples(long nowMillis) {
                     .filter(use -> use.state() != PoolStatus.State.PAUSED)
                     .map(use -> use.since().toEpochMilli())
                     .toList();
-var samples = new ArrayList<>(List.of(
+            var samples = new ArrayList<>(List.of(
                     Metric.POOL_STEPS.of(pool.holding().size(), "pool", pool.name(), "state", "holding"),
                     Metric.POOL_STEPS.of(waits.size(), "pool", pool.name(), "state", "waiting"),
                     Metric.POOL_WAIT.of(longestSince(waits.stream()), "pool", pool.name())));

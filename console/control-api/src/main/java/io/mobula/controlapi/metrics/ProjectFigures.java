@@ -99,7 +99,8 @@ public record ProjectFigures(Backend backend, RunOperations runs) {
     /** Reads all live runs, and so only while a pool is in use. */
     private List<Sample> ofPools() {
         boolean unused = backend.journal().list(Streams.POOL.of(), "").isEmpty();
-        return now().ofPools(unused ? List.of() : Workflows.on(backend.session()).pools());
+        return now().ofPools(
+                        unused ? List.of() : Workflows.on(backend.session()).pools());
     }
 
     private List<Sample> ofAssets() {

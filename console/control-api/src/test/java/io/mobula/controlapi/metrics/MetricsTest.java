@@ -1,6 +1,5 @@
 package io.mobula.controlapi.metrics;
 
-import java.util.OptionalInt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,16 +23,15 @@ import io.mobula.report.MachineUse;
 import io.mobula.report.NodeUse;
 import io.mobula.report.ProcessUse;
 import io.mobula.report.TaskRow;
-import io.mobula.run.log.PoolShares;
 import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
-import io.mobula.workflow.PoolStatus;
 import io.mobula.serve.ServeStatus;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.VersionLabel;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.trigger.Trigger;
 import io.mobula.trigger.TriggerStatus;
+import io.mobula.workflow.PoolStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,6 +46,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -217,8 +216,8 @@ class MetricsTest {
                         at.ofWorkflows(
                                 List.of("new"), Map.of("nightly", ends), List.of(running, succeeded), _ -> 3_000),
                         at.ofTriggers(List.of(new PipelineSamples.TriggerTimes(trigger, 0, Optional.of(45_000L)))),
-                        at.ofPools(List.of(
-                                new PoolStatus("db", OptionalInt.of(3), Duration.ZERO, List.of(), List.of()))),
+                        at.ofPools(
+                                List.of(new PoolStatus("db", OptionalInt.of(3), Duration.ZERO, List.of(), List.of()))),
                         PipelineSamples.ofAssets(Collections.nCopies(
                                 PipelineSamples.MAX_OF_A_KIND + 1,
                                 new PipelineSamples.AssetState("orders", "missing", 0))))

@@ -2,9 +2,9 @@ package io.mobula.python.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.run.record.UnreadableRecord;
-import io.mobula.run.record.WireReader;
-import io.mobula.run.record.WireWriter;
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -79,7 +79,7 @@ public record AssetStore(RecordJournal journal) {
                 .isEmpty()) return false;
         var change = new Transaction();
         if (!learned.version().equals(known.version())) return commit(head.expect(change), learned);
-return journal.commit(head.replace(change, learned)).isPresent();
+        return journal.commit(head.replace(change, learned)).isPresent();
     }
 
     /** The newest version, with all its checks. */

@@ -51,7 +51,6 @@ public record MadeWith(
                 facts.used());
     }
 
-
     /** Whether only the reached code of projects counts. Otherwise each project counts as a whole. */
     boolean comparesReachedCode(ProducerFacts now) {
         return reached.isPresent() && now.reached().isPresent();

@@ -55,20 +55,13 @@ public record StoredVersion(
         this(asset, report, recordedMillis, maxAge, producer, inputs, partition, mappings, Optional.empty());
     }
 
-    /** A version of an asset without partitions. */
-    public StoredVersion(
-            String asset,
-            VersionReport report,
-            long recordedMillis,
-            Optional<Duration> maxAge,
-            Optional<Producer> producer,
-            Map<String, String> inputs) {
-        this(asset, report, recordedMillis, maxAge, producer, inputs, Optional.empty(), Map.of());
-    }
-
     /** A version of data from outside. */
     public static StoredVersion ofSource(
-            String asset, Optional<StoredPartition> partition, VersionReport report, long nowMillis, Optional<Duration> maxAge) {
+            String asset,
+            Optional<StoredPartition> partition,
+            VersionReport report,
+            long nowMillis,
+            Optional<Duration> maxAge) {
         return new StoredVersion(asset, report, nowMillis, maxAge, Optional.empty(), Map.of(), partition, Map.of());
     }
 

@@ -1,5 +1,6 @@
 package io.mobula.run.cache;
 
+import io.mobula.api.spi.UnreadableRecord;
 import io.mobula.run.asset.StoredVersion;
 import io.mobula.run.log.ArtifactUse;
 import io.mobula.run.log.Digests;
@@ -7,7 +8,6 @@ import io.mobula.run.log.StepCache;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.RecordCodec;
 import io.mobula.run.record.StoredRecord;
-import io.mobula.run.record.UnreadableRecord;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

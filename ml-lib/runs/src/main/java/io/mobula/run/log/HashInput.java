@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.spi.SavedValue;
-import io.mobula.run.record.WireWriter;
+import io.mobula.api.spi.WireWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.mobula.run.progress;
 
+import io.mobula.api.spi.UnreadableRecord;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StandIn;
-import io.mobula.run.record.UnreadableRecord;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 package io.mobula.run.progress;
 
+import io.mobula.api.spi.UnreadableRecord;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StandIn;
-import io.mobula.run.record.UnreadableRecord;
 
 /**
  * The stored form of a {@link Series}. Two arrays take less space than a list of points.

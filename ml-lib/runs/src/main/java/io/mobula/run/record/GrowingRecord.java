@@ -1,5 +1,7 @@
 package io.mobula.run.record;
 
+import io.mobula.api.spi.WireWriter;
+
 /**
  * The bytes of a record that is put together from parts, so that its size is known at every moment. The record has only
  * collections as fields, and each part adds its items to them.

@@ -1,5 +1,9 @@
 package io.mobula.run.record;
 
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireType;
+import io.mobula.api.spi.WireWriter;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.mobula.run.record;
 
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireWriter;
 import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 

@@ -1,6 +1,10 @@
 package io.mobula.run.record;
 
 import io.mobula.api.spi.Migration;
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireType;
+import io.mobula.api.spi.WireWriter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

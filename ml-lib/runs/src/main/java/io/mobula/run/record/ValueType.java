@@ -2,6 +2,10 @@ package io.mobula.run.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.mobula.api.spi.UnreadableRecord;
+import io.mobula.api.spi.WireReader;
+import io.mobula.api.spi.WireType;
+import io.mobula.api.spi.WireWriter;
 import java.lang.reflect.Method;
 import java.time.ZoneId;
 import java.util.List;

@@ -1,8 +1,6 @@
 package io.mobula.run.view;
 
-import io.mobula.run.log.ShortText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 
 /** Times, counts, lists and states as messages and tables show them. */
@@ -25,7 +23,6 @@ public final class Words {
     public static String count(long count, String one, String several) {
         return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : several);
     }
-
 
     public static String of(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT);

@@ -43,7 +43,17 @@ class ModelStoreTest {
         var change = new Transaction();
         for (int n = first; n <= last; n++) {
             var report = VersionReport.of("v" + n, Map.of(ModelStore.MARK, "true"), List.of());
-            AssetStore.add(change, new StoredVersion("churn", report, n, Optional.empty(), Optional.empty(), Map.of()));
+            AssetStore.add(
+                    change,
+                    new StoredVersion(
+                            "churn",
+                            report,
+                            n,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Map.of(),
+                            Optional.empty(),
+                            Map.of()));
         }
         journal.commit(change);
         assets.trim("churn");
@@ -127,7 +137,7 @@ class ModelStoreTest {
                 "v", Map.of("metric.auc", Double.toString(value), "metric.note", "good", "rows", "5"), List.of());
         assertEquals(
                 Map.of("auc", value),
-                ModelStore.metrics(
-                        new StoredVersion("churn", report, 1, Optional.empty(), Optional.empty(), Map.of())));
+                ModelStore.metrics(new StoredVersion(
+                        "churn", report, 1, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Map.of())));
     }
 }

@@ -18,7 +18,14 @@ import org.junit.jupiter.api.Test;
 class StalenessTest {
     private static StoredVersion made(String asset, String version, Map<String, String> inputs) {
         return new StoredVersion(
-                asset, VersionReport.EMPTY.withVersion(version), 0, Optional.empty(), Optional.empty(), inputs);
+                asset,
+                VersionReport.EMPTY.withVersion(version),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                inputs,
+                Optional.empty(),
+                Map.of());
     }
 
     private static Map<String, List<Reason>> reasons(StoredVersion... current) {
@@ -90,7 +97,14 @@ class StalenessTest {
                 .withCheck(new CheckResult("hard", true, false, ""));
         var producer = new Producer("etl", "etl-1", "each[3]/load", "old", 0, "");
         var table = List.of(new StoredVersion(
-                "table", report, 100, Optional.of(Duration.ofMillis(50)), Optional.of(producer), Map.of()));
+                "table",
+                report,
+                100,
+                Optional.of(Duration.ofMillis(50)),
+                Optional.of(producer),
+                Map.of(),
+                Optional.empty(),
+                Map.of()));
         var failed = new Reason(Kind.CHECK_FAILED, "hard");
         var key = CodeKey.ofCode("each/load", "table");
         assertEquals(List.of(failed), reasons(table, Map.of(key, "old"), 150).get("table"));
@@ -103,7 +117,15 @@ class StalenessTest {
         VersionReport report =
                 VersionReport.EMPTY.withVersion("1").withPlace("table", own).withPlace("raw", ofInput);
         var producer = new Producer("etl", "etl-1", "load", "code", 0, "");
-        return new StoredVersion("table", report, 0, Optional.empty(), Optional.of(producer), Map.of("raw", ""));
+        return new StoredVersion(
+                "table",
+                report,
+                0,
+                Optional.empty(),
+                Optional.of(producer),
+                Map.of("raw", ""),
+                Optional.empty(),
+                Map.of());
     }
 
     private static Map<String, List<Reason>> moved(String asset) {

@@ -59,7 +59,8 @@ class AssetFormatsTest {
             .withFileState(FILE_STATE);
 
     private static StoredVersion source(VersionReport report) {
-        return new StoredVersion("a", report, 0, Optional.empty(), Optional.empty(), Map.of());
+        return new StoredVersion(
+                "a", report, 0, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Map.of());
     }
 
     @Test

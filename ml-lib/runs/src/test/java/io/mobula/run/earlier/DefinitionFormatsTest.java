@@ -152,7 +152,9 @@ class DefinitionFormatsTest {
                 5,
                 Optional.empty(),
                 Optional.of(new Producer("w", "r", "s", "c", 6, "k")),
-                Map.of("i", "j"));
+                Map.of("i", "j"),
+                Optional.empty(),
+                Map.of());
         var entry = new SharedCache.Entry("k", 300, 4, RESULT, List.of(made));
         String record = "01 016b ac02 04" + RESULT_BYTES
                 + "01 20 010161017601016d016e00050001017701720173016306016b010169016a0000";

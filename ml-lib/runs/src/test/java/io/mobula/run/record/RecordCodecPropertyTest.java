@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.mobula.api.spi.UnreadableRecord;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package io.mobula.trigger.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.Actions;
 import io.mobula.run.cli.Console;
@@ -80,10 +79,8 @@ record BackfillActions(Console console) {
         if (isNewestFirst) backfill = backfill.newestFirst();
         backfill = zone.map(ZoneNames::parse).map(backfill::zone).orElse(backfill);
         backfill = input.map(backfill::inputJson).orElse(backfill);
-        backfill = concurrency
-                
-                .map(backfill::concurrency)
-                .orElse(backfill);
+        backfill = concurrency.map(backfill::concurrency).orElse(backfill);
+
         Mobula mobula = console.connect("backfills");
         Backfills backfills = Backfills.on(mobula);
         Backfills.Preview preview = backfills.preview(backfill);
@@ -166,7 +163,6 @@ record BackfillActions(Console console) {
             throw new IllegalArgumentException("Give either --from and --to, or --partitions");
         return Backfill.between(name, from.get(), to.get());
     }
-
 
     private int await(Backfills backfills, String id) {
         var printedNanos = new AtomicLong(System.nanoTime());

@@ -232,8 +232,10 @@ class NamedFilesTest extends FileTests {
         Producer step = made.producer().orElseThrow();
         store.correct(
                 made,
-                made.withProducer(
-                        step.with(step.madeWith().map(all -> new MadeWith(all.fixed(), all.inputs(), all.chosenInputs(), Optional.empty(), all.used()))).withReads(Optional.empty())));
+                made.withProducer(step.with(step.madeWith()
+                                .map(all -> new MadeWith(
+                                        all.fixed(), all.inputs(), all.chosenInputs(), Optional.empty(), all.used())))
+                        .withReads(Optional.empty())));
         assertEquals(List.of(), status().reasons());
         applyCopy("; true");
         assertFalse(status().reasons().isEmpty());

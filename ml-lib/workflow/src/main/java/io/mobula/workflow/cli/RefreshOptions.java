@@ -1,7 +1,6 @@
 package io.mobula.workflow.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.cli.Console;
 import io.mobula.run.cli.DateArguments;
@@ -29,11 +28,11 @@ public record RefreshOptions(
     }
 
     /** Carries the refresh out, and returns the exit code. */
-static int run(Console console, Mobula mobula, Refresh refresh) {
+    static int run(Console console, Mobula mobula, Refresh refresh) {
         Refreshes refreshes = Refreshes.on(mobula);
         var reports = new RefreshReports(console);
         SequencedMap<Refreshes.Job, List<String>> jobs = refreshes.explain(refresh);
-        
+
         String id = refreshes.start(refresh);
         console.terminal().recordChange("startRefresh", id);
         reports.reasons(jobs);

@@ -1,8 +1,8 @@
 package io.mobula.workflow.cli;
 
-import io.mobula.run.view.Words;
 import io.mobula.run.log.StepPaths;
 import io.mobula.run.view.GraphLayout;
+import io.mobula.run.view.Words;
 import io.mobula.workflow.Graph;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.StepStatus;

@@ -1,6 +1,5 @@
 package io.mobula.workflow.folder;
 
-import java.util.function.Supplier;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.run.log.Digests;
 import io.mobula.workflow.Artifact;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +84,10 @@ public record Blobs(StoreKeys store, String folder) {
 
     /** Streams the contents to the reader, and then verifies their hash. */
     public <R extends @Nullable Object> R read(
-            String sha256, Supplier<RuntimeException> missing, Supplier<RuntimeException> damaged, Artifact.Reader<R> reader)
+            String sha256,
+            Supplier<RuntimeException> missing,
+            Supplier<RuntimeException> damaged,
+            Artifact.Reader<R> reader)
             throws IOException {
         try (InputStream source = store.get(key(sha256)).orElseThrow(missing)) {
             var verified = new VerifiedInput(source);

@@ -1,10 +1,5 @@
 package io.mobula.workflow.internal;
 
-import java.time.Instant;
-import java.time.Duration;
-import io.mobula.workflow.PoolStatus.Use;
-import io.mobula.workflow.PoolStatus.State;
-import io.mobula.workflow.PoolStatus;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.PoolShares;
@@ -15,6 +10,11 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.StepHistory;
 import io.mobula.run.log.StepKind;
 import io.mobula.run.log.StepPaths;
+import io.mobula.workflow.PoolStatus;
+import io.mobula.workflow.PoolStatus.State;
+import io.mobula.workflow.PoolStatus.Use;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,18 +39,25 @@ public final class PoolUses {
             for (StepHistory entry :
                     store.history(run.id(), store.commands(run.id())).steps())
                 use(run, entry)
-                        .ifPresent(use -> uses.computeIfAbsent(PoolTicket.of(entry).pool(), _ -> new ArrayList<>())
-                                .add(use));
+                        .ifPresent(
+                                use -> uses.computeIfAbsent(PoolTicket.of(entry).pool(), _ -> new ArrayList<>())
+                                        .add(use));
         }
-        return uses.entrySet().stream().map(pool -> status(store, pool.getKey(), pool.getValue())).toList();
+        return uses.entrySet().stream()
+                .map(pool -> status(store, pool.getKey(), pool.getValue()))
+                .toList();
     }
 
     private static PoolStatus status(RunStore store, String name, List<Use> uses) {
-        Optional<PoolShares.Size> size = PoolShares.of(store.journal(), name).value().flatMap(PoolShares::size);
+        Optional<PoolShares.Size> size =
+                PoolShares.of(store.journal(), name).value().flatMap(PoolShares::size);
         uses.sort(ORDER);
         return new PoolStatus(
                 name,
-                size.stream().mapToInt(PoolShares.Size::slots).filter(slots -> slots < Integer.MAX_VALUE).findFirst(),
+                size.stream()
+                        .mapToInt(PoolShares.Size::slots)
+                        .filter(slots -> slots < Integer.MAX_VALUE)
+                        .findFirst(),
                 size.map(PoolShares.Size::interval).orElse(Duration.ZERO),
                 uses.stream().filter(use -> use.state() == State.HOLDING).toList(),
                 uses.stream().filter(use -> use.state() != State.HOLDING).toList());
@@ -65,7 +72,8 @@ public final class PoolUses {
         if (holds && ticket.isForKey()) return Optional.empty();
         State state = holds ? State.HOLDING : waiting(run, ticket);
         long sinceMillis = holds ? ((RunEvent.Running) entry.last()).atMillis() : entry.firstMillis();
-        return Optional.of(new Use(run.id(), step, ticket.key(), ticket.priority(), state, Instant.ofEpochMilli(sinceMillis)));
+        return Optional.of(
+                new Use(run.id(), step, ticket.key(), ticket.priority(), state, Instant.ofEpochMilli(sinceMillis)));
     }
 
     private static State waiting(RunSummary run, PoolTicket ticket) {

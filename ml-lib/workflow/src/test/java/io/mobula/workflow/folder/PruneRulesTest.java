@@ -77,8 +77,8 @@ class PruneRulesTest {
         VersionReport report = VersionReport.EMPTY
                 .withVersion(hash(1))
                 .withFileState(new StoredFileState("raw", hash(2), hash(3), "", "*"));
-        byte[] today =
-                RecordCodec.bytes(new StoredVersion("a", report, 0, Optional.empty(), Optional.empty(), Map.of()));
+        byte[] today = RecordCodec.bytes(new StoredVersion(
+                "a", report, 0, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Map.of()));
         List<StoredKey> all = List.of(blob(1, OLD), blob(2, OLD), blob(3, OLD), blob(4, OLD));
 
         assertEquals(new Decision(all.subList(0, 3), all.subList(3, 4)), RULES.decide(all, namedIn(today)));

@@ -1,4 +1,4 @@
-package io.mobula.run.record;
+package io.mobula.api.spi;
 
 /** The bytes of a record are damaged, or in an unknown format. */
 public final class UnreadableRecord extends IllegalStateException {

@@ -1,4 +1,4 @@
-package io.mobula.run.record;
+package io.mobula.api.spi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -58,12 +58,12 @@ public final class WireReader {
     }
 
     /** A reader for a nested message. This reader continues behind it. */
-    WireReader message() {
+    public WireReader message() {
         int start = advance(smallVarint());
         return new WireReader(bytes, start, position);
     }
 
-    void skip(int wireType) {
+    public void skip(int wireType) {
         var _ = switch (wireType) {
             case WireType.VARINT -> varint();
             case WireType.EIGHT_BYTES -> advance(Long.BYTES);

@@ -1,4 +1,4 @@
-package io.mobula.run.record;
+package io.mobula.api.spi;
 
 import java.util.Arrays;
 
@@ -32,7 +32,7 @@ public final class WireWriter {
     }
 
     /** Writes the bytes from this position on. */
-    void copy(byte[] bytes, int from) {
+    public void copy(byte[] bytes, int from) {
         int length = bytes.length - from;
         reserve(length);
         System.arraycopy(bytes, from, buffer, size, length);
@@ -40,13 +40,13 @@ public final class WireWriter {
     }
 
     /** Leaves one byte for the length of a nested message, and returns the position for {@link #endMessage}. */
-    int beginMessage() {
+    public int beginMessage() {
         varint(0);
         return size;
     }
 
     /** Fills in the length, and moves the message if its length needs more than one byte. */
-    void endMessage(int start) {
+    public void endMessage(int start) {
         int length = size - start;
         int moreBytes = (Integer.SIZE - 1 - Integer.numberOfLeadingZeros(length | 1)) / 7;
         reserve(moreBytes + MAX_VARINT_BYTES);
@@ -57,12 +57,12 @@ public final class WireWriter {
     }
 
     /** Whether the bytes from this position on are all zero. */
-    boolean isZeroFrom(int start) {
+    public boolean isZeroFrom(int start) {
         for (int i = start; i < size; i++) if (buffer[i] != 0) return false;
         return true;
     }
 
-    void dropFrom(int start) {
+    public void dropFrom(int start) {
         size = start;
     }
 

@@ -1,4 +1,4 @@
-package io.mobula.run.record;
+package io.mobula.api.spi;
 
 /** The ways in which Protobuf frames a field. They let a reader skip a field without knowing its type. */
 public final class WireType {
