@@ -28,7 +28,7 @@ const never = () => false;
 type Follows<P extends GetPath> = (changes: RunChanges, answer: Answer<P> | undefined, query: ListFilter) => boolean;
 
 const listOf =
-  (kind: string): Follows<'/api/v1/sweeps' | '/api/v1/training'> =>
+  (kind: string): Follows<'/api/v1/training'> =>
   (changes, page) =>
     concernsList(
       changes,
@@ -46,7 +46,8 @@ const FOLLOWED: { [P in GetPath]?: Follows<P> } = {
       query,
       page?.items.filter(({ kind }) => kind === 'workflow'),
     ),
-  '/api/v1/sweeps': listOf('sweep'),
+  // The run of a workflow becomes a sweep with its first trials.
+  '/api/v1/sweeps': ({ runs, progress }) => runs.length > 0 || progress.length > 0,
   '/api/v1/training': listOf('training'),
   '/api/v1/workflows': never,
   '/api/v1/runs/{id}/value': never,

@@ -58,7 +58,9 @@ function Starter({ workflow, kind, name }: { workflow: string } & NonNullable<Ru
   );
 }
 
-function Summary({ details: { run, retries, replayOf }, isJournal }: { details: RunDetails; isJournal: boolean }) {
+function Summary({ details, isJournal }: { details: RunDetails; isJournal: boolean }) {
+  const { run, retries, replayOf, hasSweep } = details;
+  const kind = hasSweep ? 'sweep' : run.kind;
   const ended = hasEnded(run.state);
   return (
     <div className="run-summary">
@@ -86,10 +88,12 @@ function Summary({ details: { run, retries, replayOf }, isJournal }: { details: 
           part of <Link to={path`/runs/${run.parent}`}>{run.parent}</Link>
         </span>
       )}
-      {run.kind !== 'workflow' && (
+      {kind !== 'workflow' && (
         <span>
           {isJournal ? (
-            <Link to={runLink(run)}>{run.kind === 'sweep' ? 'Trials and curves' : 'Metrics and checkpoints'}</Link>
+            <Link to={runLink({ id: run.id, kind })}>
+              {kind === 'sweep' ? 'Trials and curves' : 'Metrics and checkpoints'}
+            </Link>
           ) : (
             <Link to={path`/runs/${run.id}`}>History of the run</Link>
           )}

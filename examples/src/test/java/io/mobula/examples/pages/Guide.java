@@ -19,9 +19,9 @@ enum Guide {
     /** The language that a reader has chosen. */
     enum Language {
         /** Also has the commands that only Java needs, or whose output the page shows only for Java. */
-        JAVA("\\.java|mobula (triggers|runs (delete|list|logs|show nightly))"),
-        PYTHON("(?<!results)\\.py|schedule\\.yaml|runs delete sweep"),
-        YAML("(?<!schedule)\\.yaml|results\\.py");
+        JAVA("\\.java|mobula (triggers|runs (delete|list|logs|show (nightly|sweep)))"),
+        PYTHON("(?<!results)\\.py|schedule\\.yaml|runs (delete|show) sweep"),
+        YAML("(?<!schedule)\\.yaml|results\\.py|runs show wave");
 
         private final Pattern ownCommands;
 

@@ -3,6 +3,7 @@ package io.mobula.run;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.TaskContext;
+import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.api.spi.Transaction;
 import io.mobula.api.spi.Unlisted;
@@ -19,6 +20,7 @@ import io.mobula.run.log.RunSummary;
 import io.mobula.run.log.RunSummary.State;
 import io.mobula.run.log.Streams;
 import io.mobula.run.log.Value;
+import io.mobula.run.progress.ProgressHeader;
 import io.mobula.run.record.Header;
 import io.mobula.run.record.RecordJournal;
 import java.time.Duration;
@@ -27,6 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +42,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A run that belongs to a step of a workflow has no holder. It counts as executed while the step's run does, unless
  * the step was cancelled. Each attempt of the step takes it over at once.
+ *
+ * <p>The sweep of a step that is the whole workflow gets no run of its own. Its data lies in the workflow's run.
  */
 public final class AttachedRuns {
     /** Precedes the holder in a summary. No decider's program has a dot in its name. */
@@ -78,28 +84,53 @@ public final class AttachedRuns {
         return isAttached(run) && slash > 0 ? Optional.of(run.identity().key().substring(0, slash)) : Optional.empty();
     }
 
+    /** Whether it is the run of a workflow, and not one that a library has made for a sweep or a training run. */
+    public static boolean isOfWorkflow(RunSummary run) {
+        return !isAttached(run) && !SavedName.isShared(run.identity());
+    }
+
+    /** The kind of progress that a run can have: {@code train}, or else {@code sweep}. */
+    public static String progressKind(RunSummary run) {
+        return !isOfWorkflow(run) && run.identity().workflow().startsWith("train.") ? "train" : "sweep";
+    }
+
+    /** Whether the run is a sweep, or a workflow whose only step has begun one. */
+    public static boolean hasSweep(RecordJournal journal, RunSummary run) {
+        return isOfWorkflow(run)
+                ? ProgressHeader.find(journal, run.id()).isPresent()
+                : progressKind(run).equals("sweep");
+    }
+
     public RunStore store() {
         return store;
     }
 
     /** The one run of this name, which a decider may have taken over. */
     public Optional<Stored> find(SavedName name) {
-        return namedBy(store.journal().header(name.stream(), RunId.class));
+        return find(name, store.journal().header(name.stream(), RunId.class));
+    }
+
+    private Optional<Stored> find(SavedName name, Header<RunId> link) {
+        return namedBy(link)
+                .or(() -> name.step().filter(SavedName.Step::isWholeRun).flatMap(step -> findChild(name, step.run())));
     }
 
     /** The newest run of this name that a step of the parent run has started. */
     public Optional<Stored> findChild(SavedName name, String parent) {
-        return store.journal().headers(name.streamsIn(parent), RunId.class).stream()
-                .flatMap(link -> namedBy(link).stream())
+        return linked(name.streamsIn(parent))
                 .max(Comparator.comparingLong(run -> run.summary().identity().number()));
     }
 
-    /** The runs that the steps of a run have started. */
+    /** The runs that have the sweeps and training runs of a run's steps. The run itself may be one of them. */
     public List<Stored> children(String parent) {
-        return store.journal().headers(Streams.children(parent), RunId.class).stream()
-                .flatMap(link -> namedBy(link).stream())
-                .filter(run -> isAttached(run.summary()))
+        return linked(Streams.children(parent))
+                .filter(run -> isAttached(run.summary()) || run.summary().id().equals(parent))
+                .distinct()
                 .toList();
+    }
+
+    private Stream<Stored> linked(String streamPrefix) {
+        return store.journal().headers(streamPrefix, RunId.class).stream().flatMap(link -> namedBy(link).stream());
     }
 
     /** Gives a run another name. Does nothing if no run has the old name, or one has the new name. */
@@ -164,7 +195,8 @@ public final class AttachedRuns {
      * keeps a pending cancel.
      */
     public Optional<RunLease> claim(SavedName name) {
-        if (name.step().isPresent()) return claim(name, "", () -> {});
+        if (name.step().isPresent())
+            return belongsInRunOfStep(name) ? Optional.of(claimRunOfStep(name)) : claim(name, "", () -> {});
         if (storage.isEmbedded()) return claim(name, storage.program(), () -> {});
         String holder = "run-holder-" + UUID.randomUUID() + BEFORE_PROCESS + storage.process();
         ActorHandle<Holder> actor = mobula.withNamespace("default")
@@ -184,12 +216,38 @@ public final class AttachedRuns {
     /** Gives the data of a run to the step that executes it for a decider. Earlier attempts can no longer write. */
     public RunLease claimForStep(String id) {
         var data = new RunData(storage, id);
+        return RunLease.open(data, takeData(data, _ -> {}), () -> {}, Optional.empty(), RunLease.Place.DETACHED);
+    }
+
+    /** A sweep stays where it has begun, and a run has room for one. */
+    private boolean belongsInRunOfStep(SavedName name) {
+        SavedName.Step step = name.step().orElseThrow();
+        return find(name)
+                .map(known -> known.summary().id().equals(step.run()))
+                .orElseGet(() -> step.isWholeRun()
+                        && store.journal().version(new RunData(storage, step.run()).log()) == Journal.ABSENT);
+    }
+
+    private RunLease claimRunOfStep(SavedName name) {
+        var data = new RunData(storage, name.step().orElseThrow().run());
+        long version = takeData(data, change -> {
+            RecordJournal.setHeader(change, name.stream(), new RunId(data.id()));
+            data.remove(change, RunData.End.SLOT);
+        });
+        return RunLease.open(data, version, () -> {}, Optional.of(TaskContext.current()), RunLease.Place.IN_WORKFLOW);
+    }
+
+    /** Ends the earlier lease on the data of a decider's run, and returns the version with which the next one begins. */
+    private long takeData(RunData data, Consumer<Transaction> more) {
+        String id = data.id();
         while (true) {
             Stored run = store.find(id)
                     .filter(found -> !isAttached(found.summary()) && isExecuted(found.summary()))
                     .orElseThrow(() -> new IllegalStateException("Run " + id + " has ended before its step began"));
-            OptionalLong version = store.journal().commit(run.ifUnchanged().setHeader(data.log(), new byte[0]));
-            if (version.isPresent()) return RunLease.open(data, version.getAsLong(), () -> {}, Optional.empty(), true);
+            Transaction change = run.ifUnchanged().setHeader(data.log(), new byte[0]);
+            more.accept(change);
+            OptionalLong version = store.journal().commit(change);
+            if (version.isPresent()) return version.getAsLong();
         }
     }
 
@@ -218,7 +276,7 @@ public final class AttachedRuns {
         Optional<TaskContext> step = name.step().map(_ -> TaskContext.current());
         while (true) {
             Header<RunId> link = store.journal().header(name.stream(), RunId.class);
-            Optional<Stored> known = namedBy(link);
+            Optional<Stored> known = find(name, link);
             if (known.isPresent()
                     && name.step().isEmpty()
                     && !becomesFree(known.get().summary())) return Optional.empty();
@@ -248,7 +306,7 @@ public final class AttachedRuns {
             var data = new RunData(storage, run.id());
             OptionalLong version = store.journal().commit(change.setHeader(data.log(), new byte[0]));
             if (version.isPresent())
-                return Optional.of(RunLease.open(data, version.getAsLong(), endHolder, step, false));
+                return Optional.of(RunLease.open(data, version.getAsLong(), endHolder, step, RunLease.Place.ATTACHED));
         }
     }
 

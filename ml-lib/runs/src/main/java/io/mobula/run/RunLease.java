@@ -34,6 +34,16 @@ public final class RunLease {
     private static final long RETRY_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(RunLease.class);
 
+    /** The kind of run that has the data. */
+    enum Place {
+        /** A run of its own, which ends with the lease. */
+        ATTACHED,
+        /** A run of its own, which a decider executes. */
+        DETACHED,
+        /** The run of the workflow whose step holds the lease. */
+        IN_WORKFLOW
+    }
+
     private final RunData data;
     private final RunStore store;
     private final Runnable endHolder;
@@ -41,13 +51,13 @@ public final class RunLease {
     private final Optional<TaskContext> step;
 
     private final long token;
-    private final boolean isDetached;
+    private final Place place;
     private long version;
     private volatile boolean ended;
 
-    private RunLease(RunData data, long version, Runnable endHolder, Optional<TaskContext> step, boolean isDetached) {
+    private RunLease(RunData data, long version, Runnable endHolder, Optional<TaskContext> step, Place place) {
         this.token = version;
-        this.isDetached = isDetached;
+        this.place = place;
         this.data = data;
         this.step = step;
         this.store = new RunStore(RecordJournal.of(data.storage()));
@@ -55,9 +65,8 @@ public final class RunLease {
         this.endHolder = endHolder;
     }
 
-    static RunLease open(
-            RunData data, long version, Runnable endHolder, Optional<TaskContext> step, boolean isDetached) {
-        var lease = new RunLease(data, version, endHolder, step, isDetached);
+    static RunLease open(RunData data, long version, Runnable endHolder, Optional<TaskContext> step, Place place) {
+        var lease = new RunLease(data, version, endHolder, step, place);
         // Nothing is written here, so an unreachable journal cannot delay the end. The holder ends with the session.
         data.storage().beforeClose(() -> lease.ended = true);
         return lease;
@@ -74,7 +83,7 @@ public final class RunLease {
 
     /** Whether a step executes the run for a decider. */
     public boolean isDetached() {
-        return isDetached;
+        return place == Place.DETACHED;
     }
 
     /** Returns true when the change is on disk, and false if the lease has ended. */
@@ -96,9 +105,9 @@ public final class RunLease {
         });
     }
 
-    /** Tells the listener on another thread whether a detached run is paused, at once and after each change. */
+    /** Tells the listener on another thread whether a decider's run is paused, at once and after each change. */
     public void onPause(Consumer<Boolean> listener) {
-        if (!isDetached) return;
+        if (place == Place.ATTACHED) return;
         follow(run -> {
             if (run.isEmpty() || run.get().state().hasEnded()) return false;
             listener.accept(run.get().state() == State.PAUSED);
@@ -141,6 +150,7 @@ public final class RunLease {
         boolean interrupted = Thread.interrupted(); // an interrupt must not keep the state from being saved
         try {
             try {
+                if (place == Place.IN_WORKFLOW && state.hasEnded()) saveEnd();
                 while (!tryRelease(state, problem)) {}
             } finally {
                 endHolder.run();
@@ -152,10 +162,16 @@ public final class RunLease {
         }
     }
 
+    private void saveEnd() {
+        Transaction change = new Transaction().expect(data.log(), version);
+        data.put(change, RunData.End.SLOT, new RunData.End(System.currentTimeMillis()));
+        var _ = store.journal().commit(change);
+    }
+
     /** Pauses the run of a session that is closing, so that it does not count as {@linkplain LostRuns lost}. */
     synchronized void leave() {
         ended = true;
-        if (step.isEmpty() && !isDetached) pause();
+        if (step.isEmpty() && !isDetached()) pause();
     }
 
     private void pause() {

@@ -19,8 +19,12 @@ public record SavedName(String workflow, Optional<Step> step) {
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._-]{1,90}");
     private static final int MOST_KEY_CHARS = 200;
 
-    /** The step to which a saved run belongs. All attempts of the step have the same idempotency key. */
-    public record Step(String run, String path, String idempotencyKey) {}
+    /**
+     * The step to which a saved run belongs. All attempts of the step have the same idempotency key.
+     *
+     * @param isWholeRun whether the step is all that its run does. It then has one sweep, whatever its key
+     */
+    public record Step(String run, String path, String idempotencyKey, boolean isWholeRun) {}
 
     public static SavedName of(String kind, String name) {
         if (!NAME.matcher(name).matches())

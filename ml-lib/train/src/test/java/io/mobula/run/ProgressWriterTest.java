@@ -282,7 +282,8 @@ class ProgressWriterTest {
             return answer;
         });
         // This lease is outdated, so only the progress is written.
-        var lease = RunLease.open(new RunData(silent, run.id()), Long.MAX_VALUE, () -> {}, Optional.empty(), true);
+        var lease = RunLease.open(
+                new RunData(silent, run.id()), Long.MAX_VALUE, () -> {}, Optional.empty(), RunLease.Place.DETACHED);
         var recorder = RunRecorder.start(mobula, Optional.of(lease), new Counter(1), () -> {});
         asked.await();
         recorder.finish(State.SUCCEEDED, "");

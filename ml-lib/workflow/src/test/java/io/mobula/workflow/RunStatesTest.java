@@ -120,7 +120,7 @@ class RunStatesTest {
                 (w, _) -> w.task("tune", () -> {
                     var runs = new AttachedRuns(Mobula.current(), RunStorage.of(Mobula.current()));
                     StepContext step = StepContext.current();
-                    SavedName own = SWEEP.in(new SavedName.Step(step.run(), step.path(), step.idempotencyKey()));
+                    SavedName own = SWEEP.in(new SavedName.Step(step.run(), step.path(), step.idempotencyKey(), false));
                     assertTrue(runs.claim(own).isPresent());
                     assertTrue(runs.tryCancel(runs.find(own).orElseThrow()));
                     assertTrue(runs.claim(own).isPresent());

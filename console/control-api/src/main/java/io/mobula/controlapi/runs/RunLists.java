@@ -5,7 +5,6 @@ import io.mobula.controlapi.operation.Page;
 import io.mobula.controlapi.operation.Texts;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.RegisteredWorkflows;
-import io.mobula.run.SavedName;
 import io.mobula.run.log.Commands;
 import io.mobula.run.log.Ending;
 import io.mobula.run.log.RunCommand;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +55,7 @@ final class RunLists {
 
     record Details(
             RunJson run,
+            boolean hasSweep,
             int retries,
             Optional<Instant> scheduledFor,
             Optional<String> definedIn,
@@ -99,13 +100,14 @@ final class RunLists {
         Optional<String> parent = request.query("parent");
         String text = request.query("text").orElse("").toLowerCase(Locale.ROOT);
         Predicate<String> labelled = new RegisteredWorkflows(reader.client()).labelled(labels);
+        Predicate<RunSummary> isOfKind = ofKind(kind);
         var found = new ArrayList<RunSummary>();
         for (RunIndex.Row row : reader.all()) {
             RunSummary run = row.summary();
             if ((workflow.isEmpty() || run.identity().workflow().equals(workflow))
                     && labelled.test(run.identity().workflow())
-                    && (kind.isEmpty() || kind(run).equals(kind))
-                    && (parent.isEmpty() || AttachedRuns.parent(run).equals(parent))
+                    && isOfKind.test(run)
+                    && (parent.isEmpty() || starter(run, kind).equals(parent))
                     && (text.isEmpty() || row.words().contains(text))
                     && (wanted.isEmpty() || states.contains(view(run).state()))
                     && (days.isEmpty() || days.get().contains(row, reader.causes()))) found.add(run);
@@ -113,12 +115,29 @@ final class RunLists {
         return Page.of(found, request.paging()).map(this::listed);
     }
 
+    /** A workflow whose only step is a sweep also counts as a sweep, because its run has the trials. */
+    private Predicate<RunSummary> ofKind(String kind) {
+        var withTrials = new HashSet<String>();
+        if (kind.equals("sweep"))
+            reader.store().journal().forEach(Streams.PROGRESS.of(), log -> withTrials.add(Streams.lastPart(log)));
+        return run -> kind.isEmpty()
+                || kind(run).equals(kind)
+                || (!withTrials.isEmpty() && AttachedRuns.isOfWorkflow(run) && withTrials.contains(run.id()));
+    }
+
+    /** The run whose step has started an item of a list of this kind. */
+    private static Optional<String> starter(RunSummary run, String kind) {
+        return kind.equals("sweep") && AttachedRuns.isOfWorkflow(run)
+                ? Optional.of(run.id())
+                : AttachedRuns.parent(run);
+    }
+
     Counts counts(ApiRequest request) {
-        String kind = request.query("kind").orElse("");
+        Predicate<RunSummary> isOfKind = ofKind(request.query("kind").orElse(""));
         var states = new EnumMap<State, Integer>(State.class);
         var workflows = new LinkedHashMap<String, Integer>();
         for (RunIndex.Row row : reader.all()) {
-            if (!kind.isEmpty() && !kind(row.summary()).equals(kind)) continue;
+            if (!isOfKind.test(row.summary())) continue;
             states.merge(view(row.summary()).state(), 1, Integer::sum);
             workflows.merge(row.summary().identity().workflow(), 1, Integer::sum);
         }
@@ -150,6 +169,7 @@ final class RunLists {
         int retries = commands.ownRestarts().size();
         return new Details(
                 json(run, note),
+                AttachedRuns.hasSweep(reader.store().journal(), summary),
                 retries,
                 commands.ofType(RunCommand.Start.class).stream()
                         .findFirst()
@@ -257,7 +277,7 @@ final class RunLists {
         String name = run.identity().workflow();
         boolean isSweep = name.startsWith("sweep.");
         if (!isSweep && !name.startsWith("train.")) return "workflow";
-        if (!AttachedRuns.isAttached(run) && !SavedName.isShared(run.identity())) return "workflow";
+        if (AttachedRuns.isOfWorkflow(run)) return "workflow";
         return isSweep ? "sweep" : "training";
     }
 }

@@ -32,18 +32,18 @@ final class ProgressCache<M extends ProgressModel<?>> {
     }
 
     private final Backend backend;
-    private final String prefix;
+    private final String kind;
     private final String noun;
     private final Supplier<M> empty;
     private final LinkedHashMap<String, ProgressReader<M>> readers = new LinkedHashMap<>();
 
     /**
-     * @param prefix the start of the ids of this kind of run
+     * @param kind as in {@link AttachedRuns#progressKind}
      * @param noun the name of the kind in messages
      */
-    ProgressCache(Backend backend, String prefix, String noun, Supplier<M> empty) {
+    ProgressCache(Backend backend, String kind, String noun, Supplier<M> empty) {
         this.backend = backend;
-        this.prefix = prefix;
+        this.kind = kind;
         this.noun = noun;
         this.empty = empty;
     }
@@ -54,7 +54,7 @@ final class ProgressCache<M extends ProgressModel<?>> {
         var runs = new AttachedRuns(session, RunStorage.of(session));
         RunSummary run = runs.store()
                 .find(id)
-                .filter(_ -> id.startsWith(prefix))
+                .filter(found -> AttachedRuns.progressKind(found.summary()).equals(kind))
                 .orElseThrow(() -> ApiException.notFound("There is no " + noun + " '" + id + "'. It may have expired."))
                 .summary();
         boolean isExecuted = runs.isExecuted(run);

@@ -29,7 +29,7 @@ public final class SweepOperations implements Operations {
     private final TrialRequests requests;
 
     public SweepOperations(Backend backend) {
-        this.sweeps = new ProgressCache<>(backend, "sweep.", "sweep", SweepProgress::new);
+        this.sweeps = new ProgressCache<>(backend, SweepProgress.KIND, "sweep", SweepProgress::new);
         this.requests = new TrialRequests(backend);
     }
 

@@ -95,7 +95,8 @@ record SweepView(Recorded<SweepProgress> recorded) {
                 recorded.run().id(),
                 setup.name(),
                 recorded.isSaved(),
-                Texts.unlessEmpty(setup.parent()),
+                Texts.unlessEmpty(setup.parent())
+                        .filter(run -> !run.equals(recorded.run().id())),
                 recorded.job(),
                 recorded.earlierJobs(),
                 setup.objective(),

@@ -16,7 +16,7 @@ public final class TrainingOperations implements Operations {
     private final ProgressCache<TrainProgress> runs;
 
     public TrainingOperations(Backend backend) {
-        this.runs = new ProgressCache<>(backend, "train.", "training run", TrainProgress::new);
+        this.runs = new ProgressCache<>(backend, TrainProgress.KIND, "training run", TrainProgress::new);
     }
 
     @Override

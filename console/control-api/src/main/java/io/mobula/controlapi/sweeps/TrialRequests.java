@@ -9,6 +9,7 @@ import io.mobula.controlapi.operation.Reply;
 import io.mobula.python.tune.PlainParameters;
 import io.mobula.run.AttachedRuns;
 import io.mobula.run.log.RunData;
+import io.mobula.run.log.RunStore;
 import io.mobula.run.log.Values;
 import io.mobula.tune.request.RequestSlots;
 import io.mobula.tune.request.SweepAnswer;
@@ -119,8 +120,10 @@ record TrialRequests(Backend backend) {
 
     private RunData sweep(ApiRequest request) {
         String id = request.path("id");
-        if (!id.startsWith("sweep.") || runs().store().find(id).isEmpty())
-            throw ApiException.notFound("There is no sweep '" + id + "'. It may have expired.");
+        RunStore store = runs().store();
+        if (store.find(id)
+                .filter(run -> AttachedRuns.hasSweep(store.journal(), run.summary()))
+                .isEmpty()) throw ApiException.notFound("There is no sweep '" + id + "'. It may have expired.");
         return new RunData(RunStorage.of(backend.session()), id);
     }
 

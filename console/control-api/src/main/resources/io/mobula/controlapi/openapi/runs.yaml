@@ -603,6 +603,7 @@ components:
   schemas:
     RunKind:
       type: string
+      description: The filter `sweep` also finds the runs of workflow files whose only step is a sweep.
       enum: [workflow, sweep, training]
     RunState:
       type: string
@@ -704,6 +705,7 @@ components:
       required: [run, retries, actions]
       properties:
         run: { $ref: "#/components/schemas/Run" }
+        hasSweep: { type: boolean, description: "Whether `/api/v1/sweeps/{id}` has its trials. That is also so for a workflow file whose only step is a sweep." }
         retries: { type: integer, description: How often the run was continued after an end. }
         scheduledFor: { type: string, format: date-time, description: The time that the run stands for. }
         definedIn: { type: string, description: The file or class that defines the workflow. }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.cluster.Until;
 import io.mobula.controlapi.ApiFixture;
 import io.mobula.controlapi.operation.ApiJson;
 import io.mobula.tune.Display;
@@ -12,9 +13,12 @@ import io.mobula.tune.SearchSpace;
 import io.mobula.tune.TrialStatus;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.state.FolderParts;
+import io.mobula.workflow.Workflows;
+import io.mobula.workflow.file.WorkflowFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +81,29 @@ class TrialRequestsTest {
         assertEquals(Map.of("loss", 0.1), sweep.results().best().last());
         assertEquals(TrialStatus.DIVERGED, sweep.results().all().getLast().status());
         assertEquals(409, send("{'action': 'add', 'config': {}}").status());
+    }
+
+    @Test
+    void theRunOfAFileWithOneStepIsItsSweep(@TempDir Path files) throws Exception {
+        Path file = Files.writeString(
+                files.resolve("oven.yaml"),
+                "{name: train.oven, steps: {s: {sweep: {space: {heat: 7}, minimize: loss, trials: 1}}}}");
+        var run = Workflows.on(api.session()).start(WorkflowFile.load(file), Map.of());
+        String path = "/api/v1/sweeps/train.oven-1";
+        Until.holds(
+                "the sweep begins", Duration.ofSeconds(60), () -> api.get(path).status() == 200);
+        for (String request : List.of("{'action': 'ask'}", "{'action': 'tell', 'trial': 0, 'metrics': 0.5}"))
+            api.post(path + "/requests", ApiJson.MAPPER.readTree(request.replace('\'', '"')))
+                    .ok();
+        run.result();
+
+        assertEquals(0.5, api.get(path).ok().at("/best/value").asDouble());
+        assertTrue(api.get("/api/v1/runs/train.oven-1").ok().get("hasSweep").asBoolean());
+        var listed = api.get("/api/v1/sweeps?parent=train.oven-1").ok().get("items");
+        assertEquals(List.of("train.oven-1"), listed.findValuesAsString("id"));
+        assertEquals(
+                0, api.get("/api/v1/runs?parent=train.oven-1").ok().get("items").size());
+        assertEquals(404, api.get("/api/v1/training/train.oven-1").status());
     }
 
     @Test

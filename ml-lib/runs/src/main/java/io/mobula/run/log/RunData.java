@@ -50,6 +50,12 @@ public record RunData(RunStorage storage, String id) {
         }
     }
 
+    /** The time at which the sweep in a workflow's run has ended. The summary of that run has only the workflow's times. */
+    @StoredRecord(104)
+    public record End(@Field(1) long millis) implements Item {
+        public static final String SLOT = "end";
+    }
+
     /** A record of the log. It holds the bytes of a library's entry, which is a stored record itself. */
     @StoredRecord(90)
     sealed interface Envelope {

@@ -19,7 +19,7 @@ public interface ProgressModel<E> {
      */
     record Line(String subject, boolean isFailure, String text) {}
 
-    /** The start of the ids of the runs that have this model: {@code sweep} or {@code train}. */
+    /** The kind of the runs that have this model: {@code sweep} or {@code train}. */
     String kind();
 
     /** A few sentences about the present state. */

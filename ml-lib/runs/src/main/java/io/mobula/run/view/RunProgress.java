@@ -1,7 +1,10 @@
 package io.mobula.run.view;
 
 import io.mobula.api.spi.RunStorage;
+import io.mobula.run.AttachedRuns;
 import io.mobula.run.log.RunData;
+import io.mobula.run.log.RunStore;
+import io.mobula.run.progress.ProgressHeader;
 import io.mobula.run.progress.ProgressModel;
 import io.mobula.run.progress.ProgressReader;
 import io.mobula.run.record.RecordJournal;
@@ -34,8 +37,11 @@ public record RunProgress(RecordJournal journal, String run) {
 
     @SuppressWarnings("rawtypes") // a class literal has no type arguments
     private Optional<ProgressModel<?>> read() {
+        if (ProgressHeader.find(journal, run).isEmpty()) return Optional.empty();
+        Optional<String> kind =
+                new RunStore(journal).find(run).map(found -> AttachedRuns.progressKind(found.summary()));
         return ServiceLoader.load(ProgressModel.class, ProgressModel.class.getClassLoader()).stream()
-                .filter(provider -> run.startsWith(provider.get().kind() + "."))
+                .filter(provider -> kind.equals(Optional.of(provider.get().kind())))
                 .findFirst()
                 .flatMap(provider -> new ProgressReader<ProgressModel<?>>(run, provider::get).refresh(journal));
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 record FileContext(
         WorkflowReader reader,
         Path path,
+        YamlNode root,
         Map<String, InputField> inputs,
         Map<String, PolicyReader.Change> defaults,
         List<FileExtension.Section> sections)
@@ -33,7 +34,7 @@ record FileContext(
             YamlNode root,
             Map<String, InputField> inputs,
             Map<String, PolicyReader.Change> defaults) {
-        this(reader, path, inputs, defaults, new ArrayList<>());
+        this(reader, path, root, inputs, defaults, new ArrayList<>());
         for (FileExtension extension : StepKinds.EXTENSIONS)
             sections.add(extension.open(this, root.find(extension.setting().key)));
     }
@@ -62,6 +63,13 @@ record FileContext(
     @Override
     public boolean hasCatalog() {
         return reader.hasCatalog();
+    }
+
+    @Override
+    public boolean isOnlyStep(String name) {
+        return root.find("steps")
+                .filter(steps -> steps.isMapping() && steps.fields().size() == 1 && steps.has(name))
+                .isPresent();
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.run.record.DryStart;
 import io.mobula.workflow.Run;
-import io.mobula.workflow.RunStatus;
 import io.mobula.workflow.RunsCommand;
 import io.mobula.workflow.WorkflowException;
 import io.mobula.workflow.Workflows;
@@ -150,12 +149,7 @@ class SweepStepTest extends FileTests {
                 "{name: job, steps: {s: {sweep: {python: 'model:fit', space: {n: {choice: [4, 7]}}, search: grid, maximize: n}}}}");
         try (Mobula mobula = connect()) {
             Workflows.on(mobula).start(workflow, Map.of()).result();
-            String sweep = Workflows.on(mobula).list().stream()
-                    .map(RunStatus::id)
-                    .filter(id -> id.startsWith("sweep."))
-                    .findAny()
-                    .orElseThrow();
-            Printed saved = command(new RunsCommand(), () -> mobula, "artifacts", sweep, "--save", target);
+            Printed saved = command(new RunsCommand(), () -> mobula, "artifacts", "job-1", "--save", target);
             assertEquals(2, saved.out().lines().count(), saved.toString());
         }
         assertEquals("4", Files.readString(target.resolve("trial-00/model.txt")));

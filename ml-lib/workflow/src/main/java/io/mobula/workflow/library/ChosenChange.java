@@ -94,7 +94,7 @@ public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) impl
     private static Optional<IfChanged> ofCommand(FoundRun saved) {
         // The retry of a dry run is not stored, so a stored choice is that of the retry before.
         if (DryStart.isOn()) return DryStart.ifChanged().map(IfChanged::valueOf);
-        return AttachedRuns.parent(saved.whenFound())
+        return saved.runOfStep()
                 .flatMap(parent -> saved.data()
                         .get(SLOT, ChosenChange.class)
                         .filter(chosen -> chosen.retry == retries(saved.runs(), parent)))
@@ -104,7 +104,7 @@ public record ChosenChange(@Field(1) int retry, @Field(2) IfChanged choice) impl
     /** Says how the user makes this choice for a saved run. */
     public static String spelling(FoundRun saved, IfChanged choice) {
         String word = choice.name().toLowerCase(Locale.ROOT);
-        return AttachedRuns.parent(saved.whenFound())
+        return saved.runOfStep()
                 .map(parent -> "`mobula runs retry " + parent + " --if-changed " + word
                         + "`, or in the step `if-changed: " + word + "` or " + spelling(choice))
                 .orElse(spelling(choice));

@@ -30,6 +30,11 @@ public record FoundRun(Mobula mobula, AttachedRuns runs, RunData data, RunSummar
         return data.id();
     }
 
+    /** The id of the run whose step has started it. That is its own id if it is saved in the run of its workflow. */
+    Optional<String> runOfStep() {
+        return AttachedRuns.isOfWorkflow(whenFound) ? Optional.of(id()) : AttachedRuns.parent(whenFound);
+    }
+
     /** Whether the cluster was steering the run when it was found. */
     public boolean runsDetached() {
         return !AttachedRuns.isAttached(whenFound) && runs.isExecuted(whenFound);
@@ -40,6 +45,8 @@ public record FoundRun(Mobula mobula, AttachedRuns runs, RunData data, RunSummar
      * progress. Empty if its tasks may have gone on without the process that steers them.
      */
     Optional<Long> lastWriteMillis() {
+        if (AttachedRuns.isOfWorkflow(whenFound))
+            return data.get(RunData.End.SLOT, RunData.End.class).map(end -> end.millis() - RunLease.FILE_TICK_MILLIS);
         if (whenFound.state().hasEnded()) return Optional.of(whenFound.changedMillis() - RunLease.FILE_TICK_MILLIS);
         if (!AttachedRuns.isAttached(whenFound)
                 || AttachedRuns.parent(whenFound).isPresent()) return Optional.empty();
@@ -93,7 +100,7 @@ public record FoundRun(Mobula mobula, AttachedRuns runs, RunData data, RunSummar
      * @param noun the run's kind, such as {@code sweep}
      */
     public String howToContinue(String noun) {
-        return AttachedRuns.parent(whenFound)
+        return runOfStep()
                 .map(parent -> "The " + noun + " is a part of run " + parent + ".")
                 .orElse("The " + noun + " continues. Start the program again to watch it, or stop it with"
                         + " `mobula runs cancel " + id() + "`.");

@@ -15,10 +15,14 @@ import io.mobula.workflow.IfChanged;
 import io.mobula.workflow.StepContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Finds and claims the saved sweep or training run of one name. */
 public final class NamedRun {
+    private static final ScopedValue<Boolean> IS_WHOLE_RUN = ScopedValue.newInstance();
+
     private final Mobula mobula;
     private final RunStorage storage;
     private final AttachedRuns runs;
@@ -40,10 +44,15 @@ public final class NamedRun {
         return new NamedRun(mobula, SavedName.of(kind, name));
     }
 
+    /** Calls the body of a step that is all that its workflow does. Its sweep is saved in the workflow's run. */
+    public static <T extends @Nullable Object> T asWholeRun(Callable<T> body) throws Exception {
+        return ScopedValue.where(IS_WHOLE_RUN, true).call(body::call);
+    }
+
     /** The run of this name that belongs to the step on this thread. Outside a step it is the shared one. */
     public NamedRun inCurrentStep() {
         return StepContext.find()
-                .map(step -> new SavedName.Step(step.run(), step.path(), step.idempotencyKey()))
+                .map(step -> new SavedName.Step(step.run(), step.path(), step.idempotencyKey(), IS_WHOLE_RUN.isBound()))
                 .map(step -> new NamedRun(mobula, name.in(step)))
                 .orElse(this);
     }
@@ -73,7 +82,7 @@ public final class NamedRun {
         return name.step()
                 .flatMap(step -> CurrentRun.find()
                         .flatMap(CurrentRun::earlierStepKey)
-                        .map(key -> name.in(new SavedName.Step(step.run(), step.path(), key))));
+                        .map(key -> name.in(new SavedName.Step(step.run(), step.path(), key, false))));
     }
 
     /** A step that only follows the named one may find new data in places that no fingerprint covers. */

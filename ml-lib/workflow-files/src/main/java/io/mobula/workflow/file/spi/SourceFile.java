@@ -18,6 +18,9 @@ public interface SourceFile {
     /** Whether the outermost file has a catalog. */
     boolean hasCatalog();
 
+    /** Whether the key {@code steps} at the top of this file has no other step. */
+    boolean isOnlyStep(String name);
+
     /** The contents of a file that this one names. It is stored with the workflow. */
     byte[] read(YamlNode node, String name);
 

@@ -12,6 +12,7 @@ import io.mobula.tune.Scheduler;
 import io.mobula.tune.Search;
 import io.mobula.tune.SearchSpace;
 import io.mobula.workflow.file.StepSetting;
+import io.mobula.workflow.file.body.OnlyStepRecipe;
 import io.mobula.workflow.file.body.SweepRecipe;
 import io.mobula.workflow.file.body.SweepSettings;
 import io.mobula.workflow.file.expression.Expression;
@@ -121,7 +122,10 @@ public final class SweepStep implements RecipeKind {
                         new SweepRecipe.Code(project.get(node.get("python")), function, arguments, secrets, reuses))
                 .orElse(null);
         var recipe = new SweepRecipe(step.name(), code, settings.get(), computed);
-        return new TaskPlan(ChangeKey.apply(node, recipe), shape(settings.get())).leadingWorkers(RETRY);
+        var plan = new TaskPlan(ChangeKey.apply(node, recipe), shape(settings.get())).leadingWorkers(RETRY);
+        return step.file().isOnlyStep(step.name())
+                ? plan.executing(new OnlyStepRecipe(step.name(), plan.recipe()))
+                : plan;
     }
 
     /** Empty if they have a mistake. */
