@@ -28,6 +28,25 @@ def test_a_space_takes_tuples_and_arrays_and_has_no_expressions():
         inputs.step_keys({"space": {"width": range(9)}})
 
 
+def test_a_deployment_takes_resources_and_variables_by_the_names_of_a_sweep():
+    options = {"cpus": 2, "resources": {"disk": 1}, "gpus": 0.5, "memory": "1GiB", "env": {"A_B": "c"}}
+    assert inputs.deployment_file(
+        "d", "m:C", options | {"secrets": {"T": "t"}, "listen": {"without_tokens": True}}
+    ) == {
+        "deployments": {
+            "d": {
+                "python": "m:C",
+                "resources": {"disk": 1, "cpu": 2, "gpu": 0.5, "memory": "1GiB"},
+                "environment": {"A_B": "c"},
+                "environment-secrets": {"T": "t"},
+            }
+        },
+        "listen": {"without-tokens": True},
+    }
+    with pytest.raises(ValueError, match="cpus and resources both have an amount for cpu"):
+        inputs.deployment_file("d", "m:C", {"cpus": 1, "resources": {"cpu": 2}})
+
+
 @pytest.mark.parametrize(
     "values", [list(range(100_000)), [0] * 100_000, ["a" * (1 << 20)]], ids=["bytes", "values", "text"]
 )

@@ -12,6 +12,10 @@ from mobula._values.plain import json_bytes, to_json
 _MAX_BYTES, _MAX_VALUES = 1 << 20, 100_000
 """The limits of a YAML file."""
 
+_OF_DEPLOYMENT = {"env": "environment", "secrets": "environment-secrets"}
+_RESOURCES = {"cpus": "cpu", "gpus": "gpu", "memory": "memory"}
+"""The options that a deployment's entry has below its key `resources`."""
+
 _OF_OPTUNA = {
     "direction": 'maximize="accuracy" or minimize="loss"',
     "pruner": 'a scheduler, such as scheduler={"median-stopping": 3}',
@@ -46,12 +50,17 @@ def options_file(file: Mapping[str, object], keys: Mapping[str, Any]) -> bytes:
     raise DefinitionError("REQUEST_INVALID", message, [])
 
 
-def deployment_file(name: str, target: object, options: Mapping[str, object], listen: object) -> bytes:
-    keys = {key_of(option): to_json(value, option) for option, value in options.items()}
-    if isinstance(listen, Mapping):
-        listen = {key_of(str(option)): value for option, value in listen.items()}
-    listener = {} if listen is None else {"listen": to_json(listen, "listen")}
-    return options_file({"deployments": {name: {"python": target, **keys}}, **listener}, keys)
+def deployment_file(name: str, target: str, options: Mapping[str, object]) -> dict[str, Any]:
+    """The contents of a file with one deployment."""
+    keys = {_OF_DEPLOYMENT.get(option, key_of(option)): to_json(value, option) for option, value in options.items()}
+    for option, resource in _RESOURCES.items():
+        if (amount := keys.pop(option, None)) is not None:
+            if resource in (others := keys.get("resources") or {}):
+                raise ValueError(f"{option} and resources both have an amount for {resource}. Remove one of them")
+            keys["resources"] = {**others, resource: amount}
+    if isinstance(listen := keys.pop("listen", None), Mapping):
+        listen = {key_of(option): value for option, value in listen.items()}
+    return {"deployments": {name: {"python": target, **keys}}} | ({} if listen is None else {"listen": listen})
 
 
 def step_keys(options: Mapping[str, object]) -> tuple[dict[str, Any], Mapping[str, object], dict[str, str]]:

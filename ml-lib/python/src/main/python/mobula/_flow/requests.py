@@ -12,7 +12,6 @@ from mobula._names import has_name, label_of, target_of
 from mobula._snapshot.code_hash import code_hash, project_roots
 from mobula._snapshot.digest import digest
 from mobula._values import choices, models
-from mobula._values.plain import to_json
 from mobula._values.values import mixed, pickled
 
 Arguments = tuple[tuple[object, ...], Mapping[str, object]]
@@ -89,13 +88,7 @@ class Requests(NamedTuple):
             if own["model"] is None:
                 raise ValueError(f"The model of {name} is None. Let the trials or the ranks report a checkpoint")
             held["model"], own["model"] = own["model"], f"./{models.FILE}"
-
-        def write(given: Mapping[str, Any]) -> Entry:
-            keys = {inputs.key_of(option): to_json(value, option) for option, value in given.items()}
-            listen = keys.pop("listen", None)
-            return {"deployments": {name: {"python": target, **keys}}} | ({"listen": listen} if listen else {}), held
-
-        return self._entry("deploy", name, target, own, write)
+        return self._entry("deploy", name, target, own, lambda keys: (inputs.deployment_file(name, target, keys), held))
 
     def _step_of_file(self, kind: str, name: str, function: Code, keywords: Mapping[str, Any]) -> Request:
         target = _target(function)

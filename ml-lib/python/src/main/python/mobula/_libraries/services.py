@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 _POLL_SECONDS = 1
 _NO_MODEL: Any = object()
-_OF_CALL = ("name", "cls", "model", "with_", "listen", "preload")
+_OF_CALL = ("name", "cls", "model", "with_", "preload")
 """The parameters that are not simply keys of a deployment."""
 
 
@@ -51,6 +51,9 @@ def deploy(
     token_secret: str | None = None,
     replicas: int | None = None,
     autoscale: Mapping[str, object] | None = None,
+    cpus: float | None = None,
+    gpus: float | None = None,
+    memory: str | None = None,
     resources: Mapping[str, object] | None = None,
     max_memory: str | None = None,
     max_ongoing: int | None = None,
@@ -62,8 +65,8 @@ def deploy(
     key: Mapping[str, str] | None = None,
     object_per_key: int | None = None,
     files: Sequence[str | os.PathLike[str]] | str | os.PathLike[str] | None = None,
-    environment: Mapping[str, str] | None = None,
-    environment_secrets: Mapping[str, str] | None = None,
+    env: Mapping[str, str] | None = None,
+    secrets: Mapping[str, str] | None = None,
     mlflow: str | None = None,
     canary: int | None = None,
     shadow: int | None = None,
@@ -74,7 +77,8 @@ def deploy(
 ) -> "Deployment":
     """Deploys a class, and returns when it serves. A cluster keeps serving when this program ends.
 
-    The options are the keys of a deployment in YAML, with `_` for `-`. A time is a text such as `"30s"`.
+    The options are the keys of a deployment in YAML, with `_` for `-`. Resources and variables have the names that
+    they have in `sweep` and `train`. A time is a text such as `"30s"`.
 
     Args:
         model: the first argument of the constructor. It may be any object or a ref, or else a path or the name of a
@@ -83,10 +87,11 @@ def deploy(
         post: the method for each path, such as `{"/digit": "predict"}`. The other kinds of routes have the same form.
         listen: default: the cluster's listeners, or else a new one on port 8000 of the loopback address.
         token_secret: the name of the secret that clients must send as their token.
-        resources: those of each replica, such as `{"cpus": 2, "gpus": 1}`.
+        replicas: the number of replicas. Each gets `cpus`, `gpus`, `memory` and `resources`.
         max_ongoing: how many requests a replica runs at a time. Default: 1.
         files: replicas find their copies with `deployment_file`.
-        environment_secrets: for each environment variable, the name of a secret from `mobula secret set`.
+        env: environment variables. They are stored as text, so they must hold no password.
+        secrets: for each further variable, the name of a secret from `mobula secret set`.
         canary: the new version answers this percentage of the requests, until `promote` or `rollback`.
         shadow: the new version gets copies of this percentage of the requests.
         preload: modules that a node imports once, and not for each replica.
@@ -101,8 +106,8 @@ def deploy(
     elif model is not _NO_MODEL:
         script.add_model(_model_object(name, model))
     paths = _make_paths_absolute(options)
-    file = inputs.deployment_file(text("The name", name), script.target, options, listen)
-    entry = {"name": name, "text": file.decode()}
+    file = inputs.deployment_file(text("The name", name), script.target, options)
+    entry = {"name": name, "text": inputs.options_file(file, file["deployments"][name]).decode()}
     script.start("deploy", Needs(None, preload, paths), entry)
     return Deployment(name)
 
