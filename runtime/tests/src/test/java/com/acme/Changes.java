@@ -71,11 +71,11 @@ public final class Changes {
         return names;
     }
 
-    private static <T> void assertSame(Mobula mobula, Task<T> body) throws Exception {
+    static <T> void assertSame(Mobula mobula, Task<T> body) throws Exception {
         assertEquals(body.call(), mobula.submit(body).get());
     }
 
-    private static void assertRefused(String field, Executable work) {
+    static void assertRefused(String field, Executable work) {
         var refusal = assertThrows(CaptureException.class, work);
         assertEquals(ErrorCode.CAPTURE_STATIC_STATE, refusal.code());
         assertTrue(refusal.getMessage().contains(field), refusal.getMessage());

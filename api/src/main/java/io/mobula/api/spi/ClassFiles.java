@@ -22,7 +22,7 @@ public final class ClassFiles {
     public static final String LIBRARIES_FIRST = "io.mobula.libraries.url";
 
     private final @Nullable ClassLoader loader;
-    private final Map<String, Optional<ClassModel>> parsed = new HashMap<>();
+    private final Map<String, ClassModel> parsed = new HashMap<>();
     private final Map<String, Optional<String>> entries = new HashMap<>();
 
     public ClassFiles(@Nullable ClassLoader loader) {
@@ -34,7 +34,9 @@ public final class ClassFiles {
      * provide, such as classes created at run time.
      */
     public Optional<ClassModel> find(String internalName) {
-        return parsed.computeIfAbsent(internalName, this::parse);
+        // A missing class is not remembered, because the launcher of source files may compile it later.
+        return Optional.ofNullable(
+                parsed.computeIfAbsent(internalName, name -> parse(name).orElse(null)));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.mobula.api.spi;
 
+import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
@@ -46,6 +47,9 @@ public interface CodeAnalysis {
 
     /** See {@link StaticState#reachedFromObject}. */
     List<StaticState.Reached> reachedStatics(String type, StaticState.Program program);
+
+    /** See {@link StaticState#mayChange}. */
+    boolean mayChange(Field field, StaticState.Program program);
 
     UsedCode usedCode(UsedCode.Roots roots, ClassLoader loader);
 

@@ -4,6 +4,7 @@ import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import java.io.Serializable;
+import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -54,16 +55,16 @@ public final class StaticState {
      * @param text continues a sentence that begins with the title of the body
      * @param isSent whether sending the field's value makes it right
      */
-    public record Use(String field, String text, boolean isSent) {}
+    public record Use(String text, boolean isSent) {}
 
     /**
      * The classes of a program, by their internal names.
      *
      * @param known classes that have shown up so far. A call may reach the subclasses that they mention
-     * @param all lists all classes, which is slow. Only code that uses reflection needs them
+     * @param all lists all classes, which is slow. Only some searches need them
      */
     public record Program(
-            ClassLoader loader, Predicate<String> isOwn, Collection<String> known, Supplier<Set<String>> all) {}
+            ClassFiles files, Predicate<String> isOwn, Collection<String> known, Supplier<Set<String>> all) {}
 
     /** The uses that were already reported, kept with the class that contains them. */
     private static final ClassValue<Set<String>> REPORTED = new ClassValue<>() {
@@ -99,6 +100,11 @@ public final class StaticState {
         return InstalledAnalysis.get().reachedStatics(type, program);
     }
 
+    /** Whether the program has code, apart from initialisers, that assigns this field or changes its collection. */
+    public static boolean mayChange(Field field, Program program) {
+        return InstalledAnalysis.get().mayChange(field, program);
+    }
+
     /** The class file, without those statements of its initialiser that this field does not need. */
     public static byte[] initialisingOnly(String field, byte[] classFile, ClassLoader loader) {
         return InstalledAnalysis.get().initialisingOnly(field, classFile, loader);
@@ -110,15 +116,9 @@ public final class StaticState {
      * @return completes when the body was checked, and does not keep the body and its captures reachable
      */
     @CanIgnoreReturnValue
-    public static CompletableFuture<Void> warnSoon(Body body, Predicate<Use> counts, Consumer<String> warning) {
-        List<Class<?>> callers = callers();
-        return CompletableFuture.runAsync(() -> warnOnce(body, callers, counts, warning));
-    }
-
-    /** Like {@link #warnSoon(Body, Predicate, Consumer)}, for the uses that sending a value does not make right. */
-    @CanIgnoreReturnValue
     public static CompletableFuture<Void> warnSoon(Body body, Consumer<String> warning) {
-        return warnSoon(body, use -> !use.isSent, warning);
+        List<Class<?>> callers = callers();
+        return CompletableFuture.runAsync(() -> warnOnce(body, callers, warning));
     }
 
     private static List<Class<?>> callers() {
@@ -130,16 +130,15 @@ public final class StaticState {
 
     /** Reports each place in the source once, as long as its class is loaded. */
     public static void warnOnce(Body body, Consumer<String> warning) {
-        warnOnce(body, callers(), use -> !use.isSent, warning);
+        warnOnce(body, callers(), warning);
     }
 
-    private static void warnOnce(
-            Body body, Collection<Class<?>> callers, Predicate<Use> counts, Consumer<String> warning) {
+    private static void warnOnce(Body body, Collection<Class<?>> callers, Consumer<String> warning) {
         ResolvedCode resolved = body.resolved();
         for (Use use : resolved.statics(callers))
-            if (counts.test(use) && REPORTED.get(resolved.owner).add(use.text))
+            if (!use.isSent && REPORTED.get(resolved.owner).add(use.text))
                 warning.accept(exception(body, use.text).getMessage());
-        forHeldBodies(body, inner -> warnOnce(inner, callers, counts, warning));
+        forHeldBodies(body, inner -> warnOnce(inner, callers, warning));
     }
 
     /** Throws {@code CAPTURE_STATIC_STATE} if the body, or a body that it holds, uses such a static field. */

@@ -5,6 +5,7 @@ import io.mobula.api.spi.CodeAnalysis;
 import io.mobula.api.spi.SetUse;
 import io.mobula.api.spi.StaticState;
 import io.mobula.api.spi.UsedCode;
+import java.lang.reflect.Field;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
@@ -66,6 +67,12 @@ public final class ClassFileAnalysis implements CodeAnalysis {
     @Override
     public List<StaticState.Reached> reachedStatics(String type, StaticState.Program program) {
         return ReachedStatics.ofObject(type, program);
+    }
+
+    @Override
+    public boolean mayChange(Field field, StaticState.Program program) {
+        return FieldChanges.exist(
+                field, ProgramClasses.of(program).all(program.all().get()));
     }
 
     @Override

@@ -98,6 +98,10 @@ enum OutsideCall {
         return PLAIN_MOBULA.matcher(owner).matches() ? PLAIN : REFLECTION;
     }
 
+    static boolean isLibrary(String owner) {
+        return !isLogging(owner) && !PLAIN_JDK.matcher(owner).matches();
+    }
+
     /** Classifies a method of the JDK or of a library. */
     static OutsideCall of(String owner, String name) {
         if (isLogging(owner)) return PLAIN;

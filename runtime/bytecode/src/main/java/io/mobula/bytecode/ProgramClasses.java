@@ -3,9 +3,11 @@ package io.mobula.bytecode;
 import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.spi.CodeHash;
 import io.mobula.api.spi.MobulaModule;
+import io.mobula.api.spi.StaticState.Program;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,10 @@ final class ProgramClasses {
         this.belongs = belongs;
     }
 
+    static ProgramClasses of(Program program) {
+        return new ProgramClasses(program.files(), program.isOwn());
+    }
+
     /**
      * The classes that count for a {@link CodeHash}: those whose package begins like that of the body's class, and those
      * in the same jar or folder. Mobula's own classes never count.
@@ -56,6 +62,10 @@ final class ProgramClasses {
     /** Finds a class file; empty if the class does not belong to the program. */
     Optional<ClassModel> find(String internalName) {
         return known.computeIfAbsent(internalName, name -> belongs.test(name) ? files.find(name) : Optional.empty());
+    }
+
+    List<ClassModel> all(Collection<String> internalNames) {
+        return internalNames.stream().flatMap(name -> find(name).stream()).toList();
     }
 
     /** The class and those of its supertypes that belong to the program; superclasses come before interfaces. */

@@ -25,6 +25,7 @@ import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReachedStatics {
     private static final String INITIALISER = "<clinit>";
-    private static final Set<String> FILLS = Set.of("put", "putIfAbsent", "computeIfAbsent", "compute", "merge", "add");
     private static final Set<String> OF_OBJECT = Set.of("toString", "equals", "hashCode");
     private static final Set<String> PLAIN_SUPERTYPES =
             Set.of("java/lang/Object", "java/lang/Record", "java/lang/Enum", "java/io/Serializable");
@@ -56,6 +56,7 @@ final class ReachedStatics {
     private final ProgramClasses classes;
     private final Program program;
     private final Reflection reflection = new Reflection();
+    private final Frameworks frameworks;
     private final Set<MethodModel> reached = new HashSet<>();
     private final ArrayDeque<Method> waiting = new ArrayDeque<>();
     private final Set<ClassModel> read = new LinkedHashSet<>();
@@ -69,7 +70,8 @@ final class ReachedStatics {
     private final Set<String> filledParts = new HashSet<>();
 
     private ReachedStatics(Program program) {
-        this.classes = new ProgramClasses(new ClassFiles(program.loader()), program.isOwn());
+        this.classes = ProgramClasses.of(program);
+        this.frameworks = new Frameworks(classes);
         this.program = program;
     }
 
@@ -86,39 +88,53 @@ final class ReachedStatics {
         return finder.finish();
     }
 
+    /** A field is described before the wider search, so that code which may never run does not make it a cache. */
     private List<Reached> finish() {
-        do {
-            while (!waiting.isEmpty()) read(waiting.remove());
-            addOverrides();
-            addReflected();
-        } while (!waiting.isEmpty());
-        var found = new ArrayList<Reached>();
-        for (Field field : fields) found.add(describe(field));
-        if (reflection.mayReachAnything())
+        var found = new LinkedHashMap<Field, Reached>();
+        follow(this::addReflected);
+        for (Field field : fields) found.put(field, describe(field));
+        boolean mayReachAnything = reflection.mayReachAnything();
+        if (reflection.createsObjects() || frameworks.areCalled()) {
+            List<ClassModel> all = allClasses();
+            follow(() -> addFoundByFrameworks(all));
+            for (Field field : fields) found.computeIfAbsent(field, this::describe);
+        }
+        if (mayReachAnything)
             for (ClassModel type : allClasses())
                 for (FieldModel field : type.fields())
-                    if (canChange(field) && !fields.contains(new Field(type, field)))
-                        found.add(describe(new Field(type, field)));
-        return found;
+                    if (canChange(field)) found.computeIfAbsent(new Field(type, field), this::describe);
+        return List.copyOf(found.values());
+    }
+
+    private void follow(Runnable addUncalled) {
+        do {
+            while (!waiting.isEmpty()) read(waiting.remove());
+            if (!virtualCalls.isEmpty()) addOverrides(mentioned());
+            addUncalled.run();
+        } while (!waiting.isEmpty());
+    }
+
+    private void addFoundByFrameworks(List<ClassModel> all) {
+        addReflected();
+        if (virtualCalls.stream().anyMatch(call -> classes.find(call.owner).isPresent()))
+            addOverrides(program.all().get());
+        frameworks.mayCreate(all).forEach(this::mayBeCreated);
     }
 
     private List<ClassModel> allClasses() {
         var names = new LinkedHashSet<>(program.all().get());
         names.addAll(mentioned()); // the classes of a source file that the JVM has compiled are in no folder
-        return names.stream().flatMap(name -> classes.find(name).stream()).toList();
+        return classes.all(names);
     }
 
     private void addReflected() {
-        for (String name : reflection.classes())
-            classes.find(name).filter(type -> !hasMain(type)).ifPresent(this::mayBeCreated);
+        classes.all(reflection.classes()).forEach(this::mayBeCreated);
         if (!reflection.createsObjects() && !reflection.usesMembers()) return;
         var wanted = new HashSet<>(reflection.classes());
         for (VirtualCall call : virtualCalls) wanted.add(call.owner);
         for (ClassModel type : allClasses()) {
             String name = type.thisClass().asInternalName();
-            if (reflection.createsObjects()
-                    && !hasMain(type)
-                    && ancestors(name).stream().anyMatch(wanted::contains)) mayBeCreated(type);
+            if (reflection.createsObjects() && ancestors(name).stream().anyMatch(wanted::contains)) mayBeCreated(type);
             if (!reflection.usesMembers()) continue;
             Predicate<String> isUsed = reflection.usedMembers(type);
             for (MethodModel method : type.methods())
@@ -134,9 +150,10 @@ final class ReachedStatics {
     }
 
     private void mayBeCreated(ClassModel type) {
+        boolean isPlugin = !hasMain(type);
         for (ClassModel each : classes.withSupertypes(type.thisClass().asInternalName()))
             for (MethodModel method : each.methods())
-                if (!method.flags().has(AccessFlag.STATIC) || isAnnotated(method)) add(each, method);
+                if ((isPlugin && !method.flags().has(AccessFlag.STATIC)) || isAnnotated(method)) add(each, method);
     }
 
     private static boolean isAnnotated(MethodModel method) {
@@ -146,7 +163,7 @@ final class ReachedStatics {
     /** The class, its supertypes in the program, and the types of libraries that these extend. */
     private Set<String> ancestors(String name) {
         var names = new HashSet<>(Set.of(name));
-        for (ClassModel type : classes.withSupertypes(name)) names.addAll(supertypes(type));
+        for (ClassModel type : classes.withSupertypes(name)) names.addAll(Frameworks.supertypes(type));
         names.removeAll(PLAIN_SUPERTYPES);
         return names;
     }
@@ -156,6 +173,7 @@ final class ReachedStatics {
     }
 
     private void call(String owner, String name, String descriptor, boolean mayBeOverridden) {
+        frameworks.addCall(owner);
         if (name.equals(ConstantDescs.INIT_NAME)) created(owner);
         for (ClassModel type : classes.withSupertypes(owner)) {
             Optional<MethodModel> method = ClassFiles.method(type, name, descriptor);
@@ -192,13 +210,6 @@ final class ReachedStatics {
                                 : OF_OBJECT.contains(method.methodName().stringValue())));
     }
 
-    private static List<String> supertypes(ClassModel type) {
-        var names = new ArrayList<String>();
-        type.superclass().ifPresent(parent -> names.add(parent.asInternalName()));
-        for (ClassEntry each : type.interfaces()) names.add(each.asInternalName());
-        return names;
-    }
-
     private void addInstanceMethods(String name, Predicate<MethodModel> wanted) {
         for (ClassModel type : classes.withSupertypes(name))
             for (MethodModel method : type.methods())
@@ -206,12 +217,11 @@ final class ReachedStatics {
     }
 
     /**
-     * The receiver of a call may be of any subclass that the reached or known classes mention. For a library's type, such
-     * as {@code Runnable}, only the known classes count.
+     * The receiver of a call may be of any subclass among these. For a library's type, such as {@code Runnable}, only
+     * the known classes count.
      */
-    private void addOverrides() {
-        if (virtualCalls.isEmpty()) return;
-        for (String name : mentioned()) {
+    private void addOverrides(Set<String> receivers) {
+        for (String name : receivers) {
             if (classes.find(name).isEmpty()) continue;
             Set<String> ancestors = ancestors(name);
             boolean isHeld = program.known().contains(name)
@@ -244,7 +254,7 @@ final class ReachedStatics {
         for (CodeElement element : method.model.code().get()) {
             if (element instanceof InvokeInstruction call) {
                 String name = call.name().stringValue();
-                fills |= FILLS.contains(name);
+                fills |= FieldChanges.FILLS.contains(name);
                 call(call.owner().asInternalName(), name, call.type().stringValue(), true);
             } else if (element instanceof InvokeDynamicInstruction site) {
                 for (ConstantDesc argument : site.bootstrapArgs())

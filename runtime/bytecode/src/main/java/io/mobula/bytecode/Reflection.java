@@ -75,7 +75,7 @@ final class Reflection {
         return call.owner().asInternalName() + "." + call.name().stringValue();
     }
 
-    private static String internalName(ClassDesc type) {
+    static String internalName(ClassDesc type) {
         return type.descriptorString().replaceAll("^\\[*L|;$", "");
     }
 

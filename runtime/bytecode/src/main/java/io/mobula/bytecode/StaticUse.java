@@ -24,8 +24,7 @@ record StaticUse(String holder, String field, int line, String place, Kind kind)
 
     StaticState.Use described() {
         boolean reads = kind == Kind.READS_ASSIGNABLE || kind == Kind.READS_CHANGED;
-        return new StaticState.Use(
-                field.substring(field.indexOf('.') + 1), worded(), reads && StaticState.mayBeSent(holder));
+        return new StaticState.Use(worded(), reads && StaticState.mayBeSent(holder));
     }
 
     /** The warning, without the title of the body at its start. */

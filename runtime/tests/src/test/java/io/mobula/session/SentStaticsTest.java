@@ -1,6 +1,8 @@
 package io.mobula.session;
 
+import com.acme.Beans;
 import com.acme.Changes;
+import com.acme.Clients;
 import com.acme.Settings;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -23,6 +25,10 @@ class SentStaticsTest {
             Changes.reflectionSeesThem(mobula);
             Changes.lastingWorkComparesWithTheInitialiser(mobula);
             Changes.callsOnDetachedActorsRefuseAChangedValue(mobula);
+            Beans.classesThatOnlyALibraryFindsSeeThem(mobula);
+            Clients.oneThatWasReplacedBeforeTheFirstSubmitIsRefused(mobula);
+            Clients.thoseOfInitialisersStayInEachProcess(mobula);
+            Clients.lastingWorkRefusesAnInitialiserThatCannotRunTwice(mobula);
             Settings.aValueThatCannotTravelIsRefused(mobula);
         }
     }

@@ -94,7 +94,8 @@ final class Contents {
                 if (method.getName().equals("writeReplace") || method.getName().equals("readResolve")) return false;
         return object instanceof Map
                 || object instanceof Collection
-                || (level == Object.class && hasMutableField(object.getClass()));
+                || (level == Object.class
+                        && (hasMutableField(object.getClass()) || LibraryCopy.hasMap(object.getClass())));
     }
 
     /** Libraries such as Commons Math and Commons RNG have interfaces of their own. */

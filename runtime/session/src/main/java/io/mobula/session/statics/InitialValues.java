@@ -1,18 +1,22 @@
 package io.mobula.session.statics;
 
 import io.mobula.api.spi.StaticState;
-import io.mobula.system.LazyLogger;
 import io.mobula.wire.value.ValueCodec;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /** Finds the value that a static has in a new process, by loading the program's classes a second time. */
 record InitialValues(ClassLoader program, OwnClasses own) {
-    private static final Logger LOG = LazyLogger.of(InitialValues.class);
+    /** The initialiser has failed when it ran again, or its value cannot be read. */
+    static final class Incomparable extends Exception {
+        private static final long serialVersionUID = 1;
+
+        Incomparable(Throwable failure) {
+            super(failure instanceof ExceptionInInitializerError ? failure.getCause() : failure);
+        }
+    }
 
     interface Comparison {
         boolean differsFrom(@Nullable Object initial, ValueCodec ofItsClasses);
@@ -20,28 +24,36 @@ record InitialValues(ClassLoader program, OwnClasses own) {
 
     /**
      * An initialiser may also open files or start threads, so first only the field's own statements run. The whole
-     * initialiser must confirm a difference. False if neither can run twice.
+     * initialiser must confirm a difference or a failure, because other classes may have read the fields left out.
      */
-    boolean differs(Place place, Comparison present) {
-        String[] names = place.path().split("/", -1);
-        Optional<Boolean> differs = differs(
-                place,
-                present,
-                (name, file) -> name.equals(names[0]) ? StaticState.initialisingOnly(names[1], file, program) : file);
-        return differs.orElse(true)
-                && differs(place, present, (_, file) -> file).or(() -> differs).orElse(false);
+    boolean differs(Place place, Comparison present) throws Incomparable {
+        return mayDiffer(place, present) && differs(place, present, (_, file) -> file);
     }
 
-    private Optional<Boolean> differs(Place place, Comparison present, BiFunction<String, byte[], byte[]> edit) {
+    private boolean mayDiffer(Place place, Comparison present) {
+        String[] names = place.path().split("/", -1);
+        try {
+            return differs(
+                    place,
+                    present,
+                    (name, file) ->
+                            name.equals(names[0]) ? StaticState.initialisingOnly(names[1], file, program) : file);
+        } catch (Incomparable failed) {
+            return true;
+        }
+    }
+
+    private boolean differs(Place place, Comparison present, BiFunction<String, byte[], byte[]> edit)
+            throws Incomparable {
         var again = new SecondLoader(edit);
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(again);
         try {
             return Place.of(place.path(), again)
-                    .map(initial -> present.differsFrom(initial.get(), new ValueCodec(again)));
+                    .map(initial -> present.differsFrom(initial.get(), new ValueCodec(again)))
+                    .orElse(true);
         } catch (LinkageError | RuntimeException failed) {
-            LOG.debug("The initial value of {} could not be computed", place.title(), failed);
-            return Optional.empty();
+            throw new Incomparable(failed);
         } finally {
             Thread.currentThread().setContextClassLoader(context);
         }

@@ -14,21 +14,25 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a library's object with Java serialization, which is the library's own word on what its state is. Jackson's
- * {@code ObjectMapper} holds a lock, so a body could not capture it. The concurrent maps in the object's own fields
- * count as caches, and stay in each process.
+ * {@code ObjectMapper} holds a lock, so a body could not capture it.
  */
 record LibraryCopy(ClassLoader loader, ValueCodec codec) {
     private static final String MARK = "\0io.mobula.serialized";
+
+    /** The fields that are known to be caches, although they are not transient. They stay in each process. */
+    private static final Set<String> CACHES = Set.of("_rootDeserializers"); // of Jackson
 
     /** A part that is not serializable, such as the program's own plug-in. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -36,6 +40,14 @@ record LibraryCopy(ClassLoader loader, ValueCodec codec) {
 
     static boolean is(@Nullable Object sent) {
         return sent instanceof Object[] parts && parts.length == 2 && MARK.equals(parts[0]);
+    }
+
+    /** The entries of a map can change although all fields are final. */
+    static boolean hasMap(Class<?> type) {
+        return Contents.fields(type).stream()
+                .anyMatch(field -> Map.class.isAssignableFrom(field.getType())
+                        && !Modifier.isTransient(field.getModifiers())
+                        && !CACHES.contains(field.getName()));
     }
 
     Object toSent(Object object) {
@@ -46,7 +58,9 @@ record LibraryCopy(ClassLoader loader, ValueCodec codec) {
     byte[] describe(Object object) {
         return write(
                 object,
-                part -> part instanceof HashMap<?, ?> map && map.isEmpty() ? Map.of() : Contents.settings(part));
+                part -> (part instanceof HashMap || part instanceof ConcurrentHashMap) && ((Map<?, ?>) part).isEmpty()
+                        ? Map.of()
+                        : Contents.settings(part));
     }
 
     /** The sent object with the caches of the present one; or the present one, if it has the same settings. */
@@ -64,7 +78,7 @@ record LibraryCopy(ClassLoader loader, ValueCodec codec) {
 
     private static List<Place> caches(Object object) {
         return Contents.fields(object.getClass()).stream()
-                .filter(field -> field.getType().isAssignableFrom(ConcurrentHashMap.class) && field.trySetAccessible())
+                .filter(field -> CACHES.contains(field.getName()) && field.trySetAccessible())
                 .map(field -> new Place(field.getName(), object, field))
                 .filter(part -> part.get() instanceof ConcurrentHashMap)
                 .toList();

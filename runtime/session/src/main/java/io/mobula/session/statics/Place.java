@@ -28,7 +28,7 @@ record Place(String path, @Nullable Object owner, Field field) {
                         .findFirst());
             }
             return place;
-        } catch (ReflectiveOperationException missing) {
+        } catch (ReflectiveOperationException | NoClassDefFoundError missing) {
             return Optional.empty();
         }
     }

@@ -4,6 +4,7 @@ import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
+import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.spi.StaticState;
 import io.mobula.api.spi.StaticState.Reached;
 import io.mobula.system.LazyLogger;
@@ -38,12 +39,16 @@ final class ProgramStatics {
     private final Map<String, List<WatchedPlace>> watched = new ConcurrentHashMap<>();
 
     private final Set<String> knownClasses = ConcurrentHashMap.newKeySet();
+    private final StaticState.Program program;
+    private final Map<Field, Boolean> mayChange = new ConcurrentHashMap<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     ProgramStatics(ClassLoader loader, ValueCodec codec) {
         this.loader = loader;
         this.codec = codec;
         this.own = new OwnClasses(loader);
+        this.program = new StaticState.Program(
+                new ClassFiles(loader), own::contains, knownClasses, () -> own.list(knownClasses));
     }
 
     /** @param roots the code of the body and of its lambdas, and then the classes of its objects */
@@ -57,7 +62,7 @@ final class ProgramStatics {
                     try {
                         Optional<StaticValue> value = each.read(store);
                         if (value.isPresent()) values.put(each.place.path(), value.get());
-                        else warnIfLeft(body, field, each);
+                        else refuseIfLeft(() -> body.facts().title(), field, each, root);
                     } catch (WatchedPlace.Unsent unsent) {
                         if (!isFilled(field, each)) report(each.place, unsendable(body, each.place, unsent), root);
                     }
@@ -73,7 +78,8 @@ final class ProgramStatics {
     /** The value is not sent, because it may be a secret that the body never reads. */
     private void refusePossible(Body body, Reached field, Map<String, StaticValue> sent, Object root) {
         for (WatchedPlace each : places(field))
-            if (!sent.containsKey(each.place.path()) && each.isChanged())
+            if (!sent.containsKey(each.place.path())
+                    && isChanged(() -> body.facts().title(), each, root))
                 report(
                         each.place,
                         body.facts().title() + " finds classes and their members by computed names, so it may read the"
@@ -87,22 +93,22 @@ final class ProgramStatics {
      *
      * @param isOfProgram tells by its path whether a place has the program's value here
      */
-    void refuseChanged(Supplier<String> title, Object work, List<Object> roots, Predicate<String> isOfProgram) {
+    void refuseChanged(Supplier<String> title, List<Object> roots, Predicate<String> isOfProgram) {
         roots.forEach(this::reachedFrom); // the search from a function needs the objects' classes
         for (Object root : roots)
             for (Reached field : reachedFrom(root))
                 for (WatchedPlace each : places(field)) {
                     if (isFilled(field, each) || !isOfProgram.test(each.place.path())) continue;
-                    if (each.isChanged())
+                    if (isChanged(title, each, root))
                         report(
                                 each.place,
-                                title.get() + (field.isPossible() ? " may read" : " reads") + " the static "
+                                title.get() + " can read the static "
                                         + each.place.title()
                                         + ", whose value in the program is not the one that its initialiser gives."
                                         + " Work that outlives the program would get the initialiser's."
                                         + " Capture a local copy, or pass the value as input",
                                 root);
-                    else if (work instanceof Body body) warnIfLeft(body, field, each);
+                    else if (!field.isPossible()) refuseIfLeft(title, field, each, root);
                 }
     }
 
@@ -111,14 +117,42 @@ final class ProgramStatics {
                 || field.filled().contains(watched.place.field().getName());
     }
 
+    private boolean isChanged(Supplier<String> title, WatchedPlace watched, Object root) {
+        try {
+            return watched.isChanged();
+        } catch (InitialValues.Incomparable failed) {
+            report(
+                    watched.place,
+                    title.get() + " can read the static " + watched.place.title()
+                            + ", which cannot be compared with its first value. Its initialiser ran again for that, and"
+                            + " failed: " + failed.getCause()
+                            + ". Capture a local copy, or create the object in the body",
+                    root);
+            return false;
+        }
+    }
+
     /** Without a value to compare, only the program's code can show a change. */
-    private void warnIfLeft(Body body, Reached field, WatchedPlace watched) {
-        if (!watched.isLeft() || !warned.add(watched.place.path())) return;
-        var _ = StaticState.warnSoon(body, use -> use.field().equals(field.name()), LOG::warn);
+    private void refuseIfLeft(Supplier<String> title, Reached field, WatchedPlace watched, Object root) {
+        if (watched.isLeft() && !isFilled(field, watched) && mayChange(watched.place.field()))
+            report(
+                    watched.place,
+                    title.get() + " can read the static " + watched.place.title()
+                            + ", which the program's code changes, but its value cannot be sent. Other processes would"
+                            + " have the initialiser's value. Create the object in the body, or only in the initialiser",
+                    root);
+    }
+
+    private boolean mayChange(Field field) {
+        Boolean known = mayChange.get(field);
+        if (known != null) return known;
+        synchronized (this) { // the program's class files are confined to one thread at a time
+            return mayChange.computeIfAbsent(field, _ -> StaticState.mayChange(field, program));
+        }
     }
 
     private static String unsendable(Body body, Place place, WatchedPlace.Unsent unsent) {
-        return body.facts().title() + " reads the static " + place.title()
+        return body.facts().title() + " can read the static " + place.title()
                 + ", which the program has changed, but its value cannot be sent: " + unsent.getMessage()
                 + ". Capture a local copy, or create the object in the body or in the field's initialiser";
     }
@@ -148,7 +182,6 @@ final class ProgramStatics {
         String type = root instanceof BodyCode code ? code.owner() : OwnClasses.internalName((Class<?>) root);
         // A new class may bring further implementations of the methods that earlier bodies call.
         if (own.contains(type) && knownClasses.add(type)) reached.clear();
-        var program = new StaticState.Program(loader, own::contains, knownClasses, () -> own.list(knownClasses));
         List<Reached> found = root instanceof BodyCode code
                 ? StaticState.reachedFrom(code, program)
                 : StaticState.reachedFromObject(type, program);

@@ -89,7 +89,7 @@ public final class SentStatics {
      * @param held the encoded captures of the body, or the encoded value
      */
     public void refuseChanged(Supplier<String> title, Object work, Layout held) {
-        if (hasAny()) own.refuseChanged(title, work, roots(work, held), path -> isProgram || received.has(path));
+        if (hasAny()) own.refuseChanged(title, roots(work, held), path -> isProgram || received.has(path));
     }
 
     private static List<Object> roots(Object work, Layout held) {

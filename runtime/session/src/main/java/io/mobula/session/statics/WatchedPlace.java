@@ -4,6 +4,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.StaticState.Reached;
 import io.mobula.api.spi.StaticState.Start;
+import io.mobula.session.statics.InitialValues.Incomparable;
 import io.mobula.wire.value.Layout;
 import io.mobula.wire.value.RefsPort;
 import io.mobula.wire.value.ValueCodec;
@@ -136,9 +137,9 @@ final class WatchedPlace {
                 array, Array.newInstance(array.getClass().getComponentType(), Array.getLength(array)));
     }
 
-    /** Whether a new process would have another value. False if the value cannot be compared. */
+    /** Whether a new process would have another value. False for an object that cannot travel and is the first one seen. */
     @SuppressWarnings("ReferenceEquality") // compares by identity
-    synchronized boolean isChanged() {
+    synchronized boolean isChanged() throws Incomparable {
         Object value = place.get();
         Optional<Boolean> isInitial = isInitial(value);
         if (isInitial.isPresent()) return !isInitial.get();
@@ -157,7 +158,7 @@ final class WatchedPlace {
         }
     }
 
-    private boolean differsFromInitial(@Nullable Object value) {
+    private boolean differsFromInitial(@Nullable Object value) throws Incomparable {
         return initial.differs(
                 place, (first, itsCodec) -> !describe(first, itsCodec).equals(describe(value, codec)));
     }

@@ -1,9 +1,10 @@
 /**
  * Sends the values of a program's static fields with the bodies that can use them.
  *
- * <p>Class files only say which fields to look at. The real values decide what is sent, and what is refused. Each value
- * has a version, which grows when the program changes it. A process takes each version once, so the changes of its own
- * bodies, such as a filled cache, last until the program changes that field.
+ * <p>Class files only say which fields to look at. The real values decide what is sent, and what is refused, unless a
+ * value cannot be encoded. Each value has a version, which grows when the program changes it. A process takes each
+ * version once, so the changes of its own bodies, such as a filled cache, last until the program changes that
+ * field.
  *
  * <p>Lasting work gets no values. It is refused if one differs from what its initialiser computes when it runs again.
  */

@@ -1,0 +1,123 @@
+package io.mobula.bytecode;
+
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds code that changes a field after the initialisers have run. The JVM keeps no record of whether that code ran. */
+final class FieldChanges {
+    static final Set<String> FILLS = Set.of("put", "putIfAbsent", "computeIfAbsent", "compute", "merge", "add");
+
+    private static final Set<String> ALSO_CHANGE = Set.of("set", "putAll", "addAll", "replace");
+
+    private final Field field;
+    private final List<ClassModel> program;
+    private final Set<MethodModel> seen = new HashSet<>();
+
+    private FieldChanges(Field field, List<ClassModel> program) {
+        this.field = field;
+        this.program = program;
+    }
+
+    static boolean exist(Field field, List<ClassModel> program) {
+        var finder = new FieldChanges(field, program);
+        return program.stream()
+                .filter(type -> mentions(type, field.getName()))
+                .flatMap(type -> type.methods().stream())
+                .anyMatch(method -> finder.changes(method) && finder.mayRun(method));
+    }
+
+    private static boolean mentions(ClassModel type, String member) {
+        for (var constant : type.constantPool())
+            if (constant instanceof MemberRefEntry used && used.name().equalsString(member)) return true;
+        return false;
+    }
+
+    private boolean initialises(MethodModel method) {
+        return method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)
+                || (method.methodName().equalsString(ConstantDescs.INIT_NAME)
+                        && !Modifier.isStatic(field.getModifiers()));
+    }
+
+    /** An assignment of null does not count, because the field has an object now. */
+    private boolean changes(MethodModel method) {
+        List<Instruction> code = instructions(method);
+        for (int i = 0; i < code.size(); i++) {
+            if (!(code.get(i) instanceof FieldInstruction access) || !isOfField(access)) continue;
+            boolean assigns = access.opcode() == Opcode.PUTSTATIC || access.opcode() == Opcode.PUTFIELD;
+            if (assigns ? code.get(i - 1).opcode() != Opcode.ACONST_NULL : fills(code.subList(i + 1, code.size())))
+                return true;
+        }
+        return false;
+    }
+
+    private boolean isOfField(FieldInstruction access) {
+        if (!access.name().equalsString(field.getName())) return false;
+        Class<?> holder = field.getDeclaringClass();
+        try {
+            String owner = access.owner().asInternalName().replace('/', '.');
+            return holder.isAssignableFrom(Class.forName(owner, false, holder.getClassLoader()));
+        } catch (ClassNotFoundException | LinkageError missing) {
+            return false;
+        }
+    }
+
+    /** Whether the instructions after the read of a field put something into its array or its object of the JDK. */
+    private static boolean fills(List<Instruction> after) {
+        int above = 0; // the slots on the stack above the value
+        for (Instruction next : after) {
+            if (next.opcode() == Opcode.AASTORE && above == 2) return true;
+            if (next instanceof InvokeInstruction call
+                    && call.opcode() != Opcode.INVOKESTATIC
+                    && StackEffect.parameterSlots(call.typeSymbol()) == above) {
+                String name = call.name().stringValue();
+                return call.owner().asInternalName().startsWith("java/util/")
+                        && (FILLS.contains(name) || ALSO_CHANGE.contains(name));
+            }
+            above += StackEffect.of(next);
+            if (above <= 0) return false;
+        }
+        return false;
+    }
+
+    /** A method that only initialisers call is a part of them. A library may call one without a caller, other than a setter. */
+    private boolean mayRun(MethodModel method) {
+        if (initialises(method) || !seen.add(method)) return false;
+        String name = method.methodName().stringValue();
+        List<MethodModel> callers = program.stream()
+                .filter(type -> mentions(type, name))
+                .flatMap(type -> type.methods().stream())
+                .filter(caller -> instructions(caller).stream().anyMatch(each -> calls(each, name)))
+                .toList();
+        return method.findAttribute(Attributes.runtimeVisibleAnnotations()).isPresent()
+                || (callers.isEmpty()
+                        ? !name.startsWith("set")
+                        : callers.stream().anyMatch(this::mayRun));
+    }
+
+    private static boolean calls(Instruction instruction, String method) {
+        return instruction instanceof InvokeDynamicInstruction site
+                ? site.bootstrapArgs().stream()
+                        .anyMatch(argument -> argument instanceof DirectMethodHandleDesc handle
+                                && handle.methodName().equals(method))
+                : instruction instanceof InvokeInstruction call && call.name().equalsString(method);
+    }
+
+    private static List<Instruction> instructions(MethodModel method) {
+        var code = new Instructions(method);
+        return code.in(code.whole());
+    }
+}
