@@ -45,7 +45,7 @@ class RefreshWithoutModuleProcessIT {
             put(server, "first");
             var _ = run(WITH_MODULE, "apply", file.toString());
             var _ = run(WITH_MODULE, "workflow", "run", file.toString());
-            assertPlan(WITHOUT_MODULE, "Nothing needs to be made");
+            assertPlan(WITHOUT_MODULE, "would make nothing");
 
             put(server, "second");
             assertPlan(WITHOUT_MODULE, "raw has a newer version");

@@ -267,6 +267,17 @@ class MetricsTest {
     }
 
     @Test
+    void aRateHasNoSlots() {
+        var rate = new PoolStatus("api", OptionalInt.empty(), Duration.ofSeconds(1), List.of(), List.of());
+        assertEquals(
+                List.of(Metric.POOL_STEPS, Metric.POOL_STEPS, Metric.POOL_WAIT, Metric.OMITTED),
+                new PipelineSamples(0)
+                        .ofPools(List.of(rate)).stream()
+                                .map(sample -> sample.series().metric())
+                                .toList());
+    }
+
+    @Test
     void aDeploymentShowsItsStalledReplicasAndTheModelsInUse() {
         assertScraped("""
     mobula_deployment_replicas{deployment="digits"} 0.0
