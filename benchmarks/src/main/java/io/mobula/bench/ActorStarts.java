@@ -8,9 +8,13 @@ import java.util.List;
 
 /** Measures how fast actors start on a new node: many at once, and one after the other by name. */
 final class ActorStarts {
-    static final String FIRST = "actor starts, cold";
-    static final String WARM = "actor starts, warm";
-    static final String NAMED = "actor starts by name";
+    private static final Benchmark FIRST =
+            Benchmark.rate("actor starts, cold", "actor started and called, 10,000 at once in a new program (Ray: 20)");
+    private static final Benchmark WARM =
+            Benchmark.rate("actor starts, warm", "the same in the program's fourth round");
+    private static final Benchmark NAMED =
+            Benchmark.millis("actor starts by name", "`getOrStart` of a new name and a call, one at a time");
+    static final List<Benchmark> ROWS = List.of(FIRST, WARM, NAMED);
 
     private static final int AT_ONCE = 10_000;
     private static final int ROUNDS = 4;
@@ -26,11 +30,11 @@ final class ActorStarts {
             for (int round = 1; round <= ROUNDS; round++) {
                 IdleWait.await(parent);
                 double perSecond = atOnce(mobula);
-                if (round == 1) Results.report(FIRST, perSecond);
-                if (round == ROUNDS) Results.report(WARM, perSecond);
+                if (round == 1) FIRST.report(perSecond);
+                if (round == ROUNDS) WARM.report(perSecond);
             }
             IdleWait.await(parent);
-            Results.report(NAMED, millisPerName(mobula));
+            NAMED.report(millisPerName(mobula));
         }
     }
 

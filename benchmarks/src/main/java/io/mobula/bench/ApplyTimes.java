@@ -7,21 +7,17 @@ import io.mobula.api.spi.RunStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 
 /** Measures {@code mobula apply} and {@code mobula plan} for 1,000 files in 50 projects, on a new cluster of one node. */
 final class ApplyTimes {
-    private static final Benchmark APPLY = new Benchmark(
-            "apply of 1,000 workflows", Unit.SECONDS, "in 50 projects; each file has five steps and a schedule");
+    private static final Benchmark APPLY =
+            Benchmark.seconds("apply of 1,000 workflows", "in 50 projects; each file has five steps and a schedule");
     private static final Benchmark PLAN =
-            new Benchmark("apply, second plan", Unit.SECONDS, "the same folder; it finds no changes");
-    private static final Benchmark PAGES = new Benchmark(
-            "apply, slowest request afterwards",
-            Unit.MILLISECONDS,
-            "the median over the projects, each asked for the first time");
-    static final List<Benchmark> ALL = List.of(APPLY, PLAN, PAGES);
+            Benchmark.seconds("apply, second plan", "the same folder; it finds no changes");
+    private static final Benchmark PAGES = Benchmark.millis(
+            "apply, slowest request afterwards", "the median over the projects, each asked for the first time");
+    static final Part PART = new Part(List.of(APPLY, PLAN, PAGES), ApplyTimes::measure);
 
     private static final int PROJECTS = 50;
     private static final int WORKFLOWS_EACH = 20;
@@ -39,7 +35,7 @@ final class ApplyTimes {
 
     private ApplyTimes() {}
 
-    static void measure(Results results) throws IOException, InterruptedException {
+    private static void measure(Harness bench, Results results) throws IOException, InterruptedException {
         try (LocalCluster cluster = LocalCluster.startControlNodes(1, 2)) {
             Path folder = cluster.folder().resolveSibling("pipelines");
             try (Mobula admin = Mobula.connect(cluster.options())) {
@@ -48,9 +44,9 @@ final class ApplyTimes {
                     write(folder, "team" + number);
                 }
             }
-            results.add(APPLY.name(), seconds(cluster, "apply", folder, "Applied: 1000 added"));
-            results.add(PLAN.name(), seconds(cluster, "plan", folder, "No changes: 1000"));
-            results.add(PAGES.name(), slowestMillis(cluster));
+            results.add(APPLY, seconds(bench, cluster, "apply", folder, "Applied: 1000 added"));
+            results.add(PLAN, seconds(bench, cluster, "plan", folder, "No changes: 1000"));
+            results.add(PAGES, slowestMillis(cluster));
         }
     }
 
@@ -61,10 +57,9 @@ final class ApplyTimes {
             Files.writeString(folder.resolve("flow" + flow + ".yaml"), "name: flow" + flow + "\n" + FILE);
     }
 
-    private static double seconds(LocalCluster cluster, String action, Path folder, String summary)
+    private static double seconds(Harness bench, LocalCluster cluster, String action, Path folder, String summary)
             throws IOException, InterruptedException {
-        String tool =
-                Path.of(System.getProperty("mobula.bench.root", "."), "mobula").toString();
+        String tool = bench.folders().root().resolve("mobula").toString();
         long startNanos = System.nanoTime();
         String last = ChildProcess.lastLineOf(List.of(
                 tool,
@@ -78,7 +73,8 @@ final class ApplyTimes {
     }
 
     private static double slowestMillis(LocalCluster cluster) throws IOException, InterruptedException {
-        Map<String, List<Double>> times = ApiTimes.paths(
+        var times = new PageTimes(
+                cluster.token(),
                 "workflow-overview",
                 "workflows?label=tier",
                 "workflows/flow0/grid",
@@ -88,11 +84,7 @@ final class ApplyTimes {
                 "triggers",
                 "assets",
                 "pools");
-        for (int number = 0; number < PROJECTS; number++)
-            new ApiTimes(cluster.apiUrl() + "/p/team" + number, Map.of("Authorization", "Bearer " + cluster.token()))
-                    .measure(times);
-        times.values().forEach(Collections::sort);
-        return Collections.max(
-                times.values().stream().map(millis -> millis.get(PROJECTS / 2)).toList());
+        for (int number = 0; number < PROJECTS; number++) times.ask(cluster.apiUrl() + "/p/team" + number);
+        return times.slowestMedian();
     }
 }

@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import io.mobula.bench.Harness.Measurement;
 import io.mobula.cli.text.Console;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -147,8 +148,9 @@ public final class Bench {
     /** Measures and reports. Returns whether every part succeeded. */
     private boolean run(Console console) throws IOException, InterruptedException {
         // Installs first, so that a missing program is reported before minutes of measuring.
-        Map<Section, TableMeasurement> tables = new LinkedHashMap<>();
-        for (Section section : options.sections()) tables.put(section, install(section));
+        Map<Section, Measurement> tables = new LinkedHashMap<>();
+        for (Section section : options.sections())
+            tables.put(section, section.kind().install(new Harness(section, options, folders, guard)));
 
         List<Report> reports = new ArrayList<>();
         for (Section section : options.sections()) {
@@ -162,60 +164,5 @@ public final class Bench {
         return reports.stream()
                 .flatMap(report -> report.all().stream())
                 .allMatch(results -> results.failures().isEmpty());
-    }
-
-    /** The measurement of one system. */
-    @FunctionalInterface
-    interface Measurement {
-        Results run() throws InterruptedException;
-    }
-
-    /** The measurement of all systems of a section. */
-    @FunctionalInterface
-    interface TableMeasurement {
-        List<Results> run() throws InterruptedException;
-    }
-
-    private TableMeasurement install(Section section) throws IOException, InterruptedException {
-        if (section.kind() == Section.Kind.REMOTE) return RemoteRuns.install(options, folders, guard);
-        if (section.kind() == Section.Kind.REAL) return new RealPrograms(options, folders, guard).install(section);
-        if (section.kind() == Section.Kind.HOSTS)
-            return new HostRuns(section.benchmarks(), options.timing(), folders, guard)::measure;
-        List<Measurement> columns = installColumns(section);
-        return () -> {
-            List<Results> all = new ArrayList<>();
-            for (Measurement column : columns) all.add(column.run());
-            return all;
-        };
-    }
-
-    private List<Measurement> installColumns(Section section) throws IOException, InterruptedException {
-        if (section.kind() == Section.Kind.PROGRAMS) return installPrograms(section);
-        if (section.kind() == Section.Kind.GROWTH) return new GrowthRuns(options, guard).install();
-        if (section.kind() == Section.Kind.TABLES)
-            return new TableRuns(section.benchmarks(), options, folders, guard).install(section.peers());
-        if (section.kind() == Section.Kind.PYTHON)
-            return new PythonRuns(options, folders, guard).install(section.peers());
-        if (section.kind() == Section.Kind.KEYS) return new KeyRuns(options, folders, guard).install(section.peers());
-        var rates = new WarmRates(section.benchmarks(), options, folders, guard);
-        List<Measurement> columns = new ArrayList<>(List.of(rates::measureMobula));
-        for (Peer peer : section.peers()) columns.add(rates.install(peer));
-        return columns;
-    }
-
-    private List<Measurement> installPrograms(Section section) throws IOException, InterruptedException {
-        List<ProgramSystem> systems = new ArrayList<>(ProgramSystem.mobula(folders));
-        for (Peer peer : section.peers()) {
-            systems.add(
-                    peer.isJava()
-                            ? JavaPeer.install(peer, folders, System.err::println)
-                                    .wholePrograms()
-                            : ProgramSystem.ray(PythonPeer.find(peer, options.python(), folders)));
-        }
-        systems.add(ProgramSystem.plainJava(folders));
-        return systems.stream()
-                .<Measurement>map(
-                        system -> () -> new ProgramTimer(system, options.timing(), guard).measure(section.benchmarks()))
-                .toList();
     }
 }

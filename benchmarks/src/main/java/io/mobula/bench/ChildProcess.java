@@ -1,9 +1,12 @@
 package io.mobula.bench;
 
+import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.cli.cluster.JvmCommand;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,10 +34,16 @@ final class ChildProcess implements AutoCloseable {
     private static final Pattern SETTINGS_OF_SYSTEMS =
             Pattern.compile("(MOBULA_|HZ_|IGNITE_|RAY_|DAFT_|TEMPORAL_|DBOS|PG|OTEL_).*|(?i).*_proxy");
 
+    private static final int SHOWN_LINES = 20;
+
     private final Process process;
 
-    private ChildProcess(Process process) {
+    /** The file with its standard error. Empty if that goes to the terminal. */
+    private final Optional<Path> log;
+
+    private ChildProcess(Process process, Optional<Path> log) {
         this.process = process;
+        this.log = log;
     }
 
     /** Starts a class of the benchmarks with a heap of fixed size. */
@@ -62,22 +71,15 @@ final class ChildProcess implements AutoCloseable {
         return start(System.getProperty("java.class.path"), Optional.empty(), flags, main, environment, arguments);
     }
 
-    /** Starts any command, and appends its standard error to a file. */
-    static ChildProcess other(List<String> command, Path errors) throws IOException {
-        return new ChildProcess(new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
-                .start());
-    }
-
-    /** Starts any command in a folder. It does not inherit settings of a measured system, which could name a cloud, a collector or a proxy. */
-    static ChildProcess isolated(List<String> command, Map<String, String> environment, Path folder, LogFile errors)
+    /** Starts any command in a folder. It does not inherit settings of a measured system, which could name a cloud, a collector or a proxy. Its standard error is shown only if it fails. */
+    static ChildProcess isolated(List<String> command, Map<String, String> environment, Path folder)
             throws IOException {
-        var builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectError(errors.path().toFile());
+        Path log = Files.createTempFile("mobula-bench", ".log");
+        log.toFile().deleteOnExit();
+        var builder = new ProcessBuilder(command).directory(folder.toFile()).redirectError(log.toFile());
         builder.environment().keySet().removeIf(SETTINGS_OF_SYSTEMS.asMatchPredicate());
         builder.environment().putAll(environment);
-        return new ChildProcess(builder.start());
+        return new ChildProcess(builder.start(), Optional.of(log));
     }
 
     /** Runs any command to its end, and returns the last line of its output. Throws with the last lines if it fails. */
@@ -112,7 +114,7 @@ final class ChildProcess implements AutoCloseable {
         var builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().keySet().removeIf(name -> name.startsWith("MOBULA_"));
         builder.environment().putAll(environment);
-        return new ChildProcess(builder.start());
+        return new ChildProcess(builder.start(), Optional.empty());
     }
 
     /** The class path without the benchmarks, so that nodes run exactly the released classes. */
@@ -153,24 +155,44 @@ final class ChildProcess implements AutoCloseable {
             if (line.get().contains(text)) return line.get();
             output.append(line.get()).append('\n');
         }
-        throw new IOException("A process ended before it printed '" + text + "'. Its output:\n" + output);
+        throw failure("A process ended before it printed '" + text + "'. Its output:\n" + output);
     }
 
-    /** Adds the repeats that the process prints to the results, until the process ends. */
+    /** Adds the repeats that the process prints to the results, until the process ends. Closes it in any case. */
     void measureInto(Results results) throws IOException, InterruptedException {
-        for (Optional<String> line = line(); line.isPresent(); line = line()) results.addLine(line.get());
-        int code = process.waitFor();
-        if (code != 0) throw new IOException("A measuring process ended with exit code " + code);
+        try (this) {
+            for (Optional<String> line = line(); line.isPresent(); line = line()) results.addLine(line.get());
+            int code = process.waitFor();
+            if (code != 0) throw failure("A measuring process ended with exit code " + code + ".");
+        }
     }
 
-    /** Closes the process's standard input and waits for its end. Returns the rest of its output, which must fit into a pipe. Throws if it fails. */
+    /** Closes the process's standard input and waits for its end. Returns the rest of its output, which must fit into a pipe. Closes it in any case, and throws if it fails. */
+    @CanIgnoreReturnValue
     List<String> finish() throws IOException, InterruptedException {
-        process.getOutputStream().close();
-        if (!process.waitFor(RUN_LIMIT))
-            throw new IOException("A program has not ended within " + RUN_LIMIT.toMinutes() + " minutes.");
-        if (process.exitValue() != 0)
-            throw new IOException("A program ended with exit code " + process.exitValue() + ".");
-        return process.inputReader().lines().toList();
+        try (this) {
+            process.getOutputStream().close();
+            if (!process.waitFor(RUN_LIMIT))
+                throw failure("A program has not ended within " + RUN_LIMIT.toMinutes() + " minutes.");
+            if (process.exitValue() != 0) throw failure("A program ended with exit code " + process.exitValue() + ".");
+            return process.inputReader().lines().toList();
+        }
+    }
+
+    /** The lines that an {@link #isolated} process has written to its standard error. */
+    List<String> errors() throws IOException {
+        return log.isEmpty()
+                ? List.of()
+                : new String(Files.readAllBytes(log.get()), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList();
+    }
+
+    /** An exception with this message, and the last of the {@link #errors}. */
+    IOException failure(String message) throws IOException {
+        List<String> lines = errors();
+        List<String> last = lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size());
+        return new IOException(last.isEmpty() ? message : message + " Its last lines:\n" + String.join("\n", last));
     }
 
     /** Closes the process's standard input, which asks it to end. Kills it if it does not end in time. */

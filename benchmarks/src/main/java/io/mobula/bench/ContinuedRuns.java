@@ -3,22 +3,22 @@ package io.mobula.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** Measures a new embedded program that takes up the long run of an ended one. */
 final class ContinuedRuns {
-    private static final Benchmark CONTINUED = new Benchmark(
+    private static final Benchmark CONTINUED = Benchmark.seconds(
             "continued run, 4,900 finished steps",
-            Unit.SECONDS,
             "a whole embedded program by `mobula run`, which replays them and runs the last step");
-    static final List<Benchmark> ALL = List.of(CONTINUED);
+    static final Part PART =
+            new Part(List.of(CONTINUED), (bench, results) -> measure(bench.folders(), bench.timing(), results));
 
     private static final int STEPS = 4_900;
     private static final int QUICK_STEPS = 20;
 
     private ContinuedRuns() {}
 
-    static void measure(Folders folders, Timing timing, Results results) throws IOException, InterruptedException {
+    private static void measure(Folders folders, Timing timing, Results results)
+            throws IOException, InterruptedException {
         Path jar = ProgramJar.compile(
                         folders, "long-run", List.of(folders.root().resolve("dist/lib")), "LongRun.java")
                 .file();
@@ -29,17 +29,20 @@ final class ContinuedRuns {
                 if (!timing.equals(Timing.QUICK)) IdleWait.await();
                 long startNanos = System.nanoTime();
                 run(folders, jar, "continue", steps, folder);
-                results.add(CONTINUED.name(), Timing.secondsSince(startNanos));
+                results.add(CONTINUED, Timing.secondsSince(startNanos));
             }
         }
     }
 
     private static void run(Folders folders, Path jar, String action, int steps, DiskFolder runs)
             throws IOException, InterruptedException {
-        Map<String, String> environment = Map.of("MOBULA_DIR", runs.path().toString());
-        try (ChildProcess program = ChildProcess.run(
-                folders.root(), jar.toString(), "LongRun", environment, action, Integer.toString(steps))) {
-            var _ = program.finish();
-        }
+        ChildProcess.run(
+                        folders.root(),
+                        jar.toString(),
+                        "LongRun",
+                        runs.asMobulaFolder(),
+                        action,
+                        Integer.toString(steps))
+                .finish();
     }
 }

@@ -3,7 +3,6 @@ package io.mobula.bench;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
-import io.mobula.bench.Recoveries.Times;
 import io.mobula.boot.ControlService;
 import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.control.ControlReport;
@@ -13,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +20,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Kills the leader of the control log and measures the time until the log accepts an entry again. The entry is the start of a program at another node. */
 final class ControlFailovers {
+    private static final Benchmark BEFORE =
+            Benchmark.seconds("recovery: start with a leader", "a program's start while the leader lives");
+    private static final Benchmark AFTER =
+            Benchmark.seconds("recovery: killed leader", "until a new program has started");
+    static final Part PART = new Part(List.of(BEFORE, AFTER), ControlFailovers::measure);
+
     private static final int NODES = 3;
     private static final int MAX_RECOVERY_SECONDS = 300;
 
@@ -30,27 +36,22 @@ final class ControlFailovers {
 
     private ControlFailovers() {}
 
-    static void measure() throws Exception {
-        System.out.println("The leader of the control log's three replicas is killed");
-        var before = new Times("a program's start while the leader lives");
-        var after = new Times("killed until a program has started");
+    private static void measure(Harness bench, Results results) throws IOException, InterruptedException {
         var kills = new HashMap<String, Deque<Long>>();
         try (var cluster = LocalCluster.start(NODES, 1, Map.of(), "--control", Integer.toString(NODES))) {
             connect(cluster, cluster.nodes().getFirst()); // warms up
-            for (int round = 0; round < Recoveries.ROUNDS; round++) {
+            for (int round = 0; round < bench.timing().repeats(); round++) {
                 String leaderName = awaitHealthyLog(cluster);
                 SupervisorState.Node leader = node(cluster, leaderName, true);
                 SupervisorState.Node other = node(cluster, leaderName, false);
-                before.add(connect(cluster, other));
+                results.add(BEFORE, connect(cluster, other) / 1e9);
                 awaitRestarts(kills.computeIfAbsent(leaderName, _ -> new ArrayDeque<>()));
                 long killed = System.nanoTime();
                 Signals.send("KILL", leader.pid());
                 connect(cluster, other);
-                after.add(System.nanoTime() - killed);
+                results.add(AFTER, Timing.secondsSince(killed));
             }
         }
-        System.out.println(before);
-        System.out.println(after);
     }
 
     /** Waits until the supervisor would restart this node again, and records the time of the coming kill. */

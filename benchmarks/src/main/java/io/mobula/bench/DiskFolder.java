@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** A temporary folder on a disk. Closing it deletes the folder. */
@@ -22,6 +23,11 @@ record DiskFolder(Path path) implements AutoCloseable {
         }
         throw new IOException("None of " + parents
                 + " is a writable folder on a disk. Name one with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER");
+    }
+
+    /** The variable that gives this folder to an embedded program. */
+    Map<String, String> asMobulaFolder() {
+        return Map.of("MOBULA_DIR", path.toString());
     }
 
     @Override

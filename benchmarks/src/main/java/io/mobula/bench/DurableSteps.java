@@ -58,40 +58,35 @@ final class DurableSteps {
     public static void main(String[] arguments) {
         String place = arguments[0];
         Selection selection = Selection.parse(arguments[1]);
-        Timing timing = Timing.parse(arguments[2], arguments[3], arguments[4]);
+        Timing timing = Timing.parse(arguments);
         Sizes sizes = Sizes.of(timing);
         try (Mobula mobula = Mobula.connect()) {
             Workflows workflows = Workflows.on(mobula);
             Map<String, DoubleSupplier> runs = new LinkedHashMap<>();
             runs.put(
-                    Benchmark.STEP + place,
+                    DurableRuns.STEP + place,
                     () -> workflows.start(CHAIN, sizes.chain()).result());
-            runs.put(Benchmark.FAN_OUT + place, () -> fanOutRate(workflows, sizes.fanOut()));
-            runs.put(Benchmark.FIRST_STEP + place, () -> firstStepMillis(workflows));
-            runs.put(Benchmark.CACHED_STEPS + place, () -> cachedMillis(workflows, sizes.cached()));
+            runs.put(DurableRuns.FAN_OUT + place, () -> fanOutRate(workflows, sizes.fanOut()));
+            runs.put(DurableRuns.FIRST_STEP + place, () -> firstStepMillis(workflows));
+            runs.put(DurableRuns.CACHED_STEPS + place, () -> cachedMillis(workflows, sizes.cached()));
             runs.keySet().removeIf(name -> !selection.has(name));
-            if (runs.containsKey(Benchmark.CACHED_STEPS + place))
+            if (runs.containsKey(DurableRuns.CACHED_STEPS + place))
                 checkItems(workflows.start(CACHED, sizes.cached()).result(), sizes.cached()); // fills the cache
 
             // The JVMs of a cluster share the cores while they compile, so they need more time.
-            double warmUpSeconds = timing.warmUpSeconds() * (place.equals(Benchmark.REPLICATED) ? 2 : 1);
+            double warmUpSeconds = timing.warmUpSeconds() * (place.equals(DurableRuns.REPLICATED) ? 2 : 1);
             runs.values().forEach(run -> medianDuring(warmUpSeconds, run));
             runs.forEach((name, run) -> {
                 for (int i = 0; i < timing.repeats(); i++) Results.report(name, medianDuring(timing.seconds(), run));
             });
-            if (Stream.of(Benchmark.UNSAVED_SWEEP, Benchmark.SAVED_SWEEP, Benchmark.SWEEP_COST)
+            if (Stream.of(DurableRuns.UNSAVED_SWEEP, DurableRuns.SAVED_SWEEP, DurableRuns.SWEEP_COST)
                     .anyMatch(name -> selection.has(name + place)))
                 DurableSweeps.measure(mobula, place, timing, warmUpSeconds);
         }
     }
 
     private static double medianDuring(double seconds, DoubleSupplier run) {
-        List<Double> values = new ArrayList<>();
-        long start = System.nanoTime();
-        do {
-            values.add(run.getAsDouble());
-        } while (Timing.secondsSince(start) < seconds);
-        return Spread.of(values).median();
+        return Spread.of(Timing.valuesDuring(seconds, run)).median();
     }
 
     /** Runs one map with a step for each item, and returns the steps per second. */

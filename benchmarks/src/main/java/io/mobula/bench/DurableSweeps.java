@@ -31,9 +31,9 @@ final class DurableSweeps {
             unsaved[i] = seconds(mobula, tuner(trials), trials);
             saved[i] = seconds(mobula, tuner(trials).resume(), trials);
         }
-        for (double seconds : unsaved) Results.report(Benchmark.UNSAVED_SWEEP + place, seconds);
-        for (double seconds : saved) Results.report(Benchmark.SAVED_SWEEP + place, seconds);
-        for (int i = 0; i < saved.length; i++) Results.report(Benchmark.SWEEP_COST + place, saved[i] - unsaved[i]);
+        for (double seconds : unsaved) Results.report(DurableRuns.UNSAVED_SWEEP + place, seconds);
+        for (double seconds : saved) Results.report(DurableRuns.SAVED_SWEEP + place, seconds);
+        for (int i = 0; i < saved.length; i++) Results.report(DurableRuns.SWEEP_COST + place, saved[i] - unsaved[i]);
     }
 
     private static Tuner<Point, Metrics> tuner(int trials) {

@@ -6,26 +6,37 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Measures the route {@code /embed} of the example {@code embeddings}, and the same model in Python, on Mobula and in Ray Serve. */
 final class EmbeddingService {
-    /** The beginning of all names. They run only if {@code --only} has it, because they download a model. */
-    static final String PREFIX = "embeddings";
-
+    private static final String PREFIX = "embeddings";
     private static final String IN_PYTHON = PREFIX + " in Python";
-    private static final String FROM_NOTHING = PREFIX + ": first answer, from nothing";
-    private static final String NEW_CLUSTER = PREFIX + ": first answer, new cluster";
-    private static final String USED_CLUSTER = PREFIX + ": first answer, used cluster";
-    private static final String EMBEDDED = PREFIX + ": first answer, embedded";
+    private static final Benchmark FROM_NOTHING =
+            Benchmark.seconds(PREFIX + ": first answer, from nothing", "one node and the program are started");
+    private static final Benchmark NEW_CLUSTER =
+            Benchmark.seconds(PREFIX + ": first answer, new cluster", "the part of it after the node's start");
+    private static final Benchmark USED_CLUSTER =
+            Benchmark.seconds(PREFIX + ": first answer, used cluster", "the program once more on that node");
+    private static final Benchmark EMBEDDED =
+            Benchmark.seconds(PREFIX + ": first answer, embedded", "the program without a cluster");
     private static final List<Integer> CLIENTS = List.of(1, 32);
-    static final List<Benchmark> ALL = all();
+
+    static final List<Part> PARTS = List.of(
+            new Part(
+                    Stream.concat(Stream.of(FROM_NOTHING, NEW_CLUSTER, USED_CLUSTER, EMBEDDED), rows(PREFIX))
+                            .toList(),
+                    (bench, results) -> new EmbeddingService(bench, results)
+                            .measureMobula(bench.folders().root())),
+            new Part(
+                    rows(IN_PYTHON).toList(),
+                    (bench, results) -> new EmbeddingService(bench, results).measurePython(bench.folders())));
+    static final Part ON_RAY =
+            new Part(Part.rowsOf(PARTS), (bench, results) -> new EmbeddingService(bench, results).measureRay());
 
     private static final String MAIN = "io.mobula.examples.embeddings.Main";
     private static final String MODEL = "models/Xenova/all-MiniLM-L6-v2";
@@ -40,42 +51,26 @@ final class EmbeddingService {
 
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    private final Timing timing;
-    private final Predicate<String> chosen;
+    private final Harness bench;
     private final Results results;
     private final int port;
 
-    EmbeddingService(Timing timing, Predicate<String> chosen, Results results) throws IOException {
-        this.timing = timing;
-        this.chosen = chosen;
+    private EmbeddingService(Harness bench, Results results) throws IOException {
+        this.bench = bench;
         this.results = results;
         this.port = HttpLoad.freePort();
     }
 
-    private static List<Benchmark> all() {
-        var all = new ArrayList<>(List.of(
-                new Benchmark(FROM_NOTHING, Unit.SECONDS, "one node and the program are started"),
-                new Benchmark(NEW_CLUSTER, Unit.SECONDS, "the part of it after the node's start"),
-                new Benchmark(USED_CLUSTER, Unit.SECONDS, "the program once more on that node"),
-                new Benchmark(EMBEDDED, Unit.SECONDS, "the program without a cluster")));
-        for (String service : List.of(PREFIX, IN_PYTHON)) {
-            for (int clients : CLIENTS) {
-                String name = name(service, clients);
-                all.add(new Benchmark(name + "requests", Unit.PER_SECOND, "one sentence in, 384 numbers out"));
-                all.add(new Benchmark(name + "median", Unit.MILLISECONDS, "from a request to its answer"));
-                all.add(new Benchmark(name + "p99", Unit.MILLISECONDS, "the same, 99th percentile"));
-                all.add(new Benchmark(name + "succeeded", Unit.PERCENT, "answers with status 200"));
-            }
-        }
-        return List.copyOf(all);
+    private static Stream<Benchmark> rows(String service) {
+        return CLIENTS.stream().flatMap(clients -> rows(service, clients).stream());
     }
 
-    private static String name(String service, int clients) {
-        return service + " x " + clients + ": ";
+    private static List<Benchmark> rows(String service, int clients) {
+        return HttpRuns.latencyRows(service + " x " + clients, "one sentence in, 384 numbers out");
     }
 
     /** @param root the folder of a clone */
-    void measureMobula(Path root) throws IOException, InterruptedException {
+    private void measureMobula(Path root) throws IOException, InterruptedException {
         String withLibraries =
                 ChildProcess.lastLineOf(List.of(root.resolve("bin/example").toString(), "--class-path", PREFIX));
         String classPath = Stream.of(withLibraries.split(File.pathSeparator))
@@ -86,10 +81,10 @@ final class EmbeddingService {
         try {
             var example = new Example(root, classPath, noDocuments);
             var _ = example.run(Map.of(), false); // downloads the model
-            for (int left = timing.starts(); left > 0; left--) {
+            for (int left = bench.timing().starts(); left > 0; left--) {
                 results.add(EMBEDDED, example.run(Map.of(), false));
                 long start = System.nanoTime();
-                try (LocalCluster cluster = MobulaSystem.cluster()) {
+                try (LocalCluster cluster = LocalCluster.oneNode()) {
                     double clusterSeconds = Timing.secondsSince(start);
                     double seconds = example.run(cluster.environment(), false);
                     results.add(FROM_NOTHING, clusterSeconds + seconds);
@@ -120,7 +115,7 @@ final class EmbeddingService {
                 try {
                     double seconds = firstAnswer(program, start);
                     program.lineWith("passages");
-                    if (thenLoad) load(PREFIX);
+                    if (thenLoad) load(PREFIX, port);
                     Thread.sleep(UNTIL_AWAIT);
                     return seconds;
                 } finally {
@@ -131,31 +126,25 @@ final class EmbeddingService {
     }
 
     /** Needs uv, and the model that the example has downloaded. */
-    void measurePython(Folders folders) throws IOException, InterruptedException {
-        if (CLIENTS.stream().noneMatch(clients -> chosen.test(name(IN_PYTHON, clients) + "requests"))) return;
+    private void measurePython(Folders folders) throws IOException, InterruptedException {
         Path project = folders.programs().resolve(PREFIX);
         String text = Files.readString(project.resolve("serve.yaml"))
-                .replace("8000", Integer.toString(port))
                 .replace("./all-MiniLM-L6-v2", "\"" + folders.cache().resolve(MODEL) + "\"");
-        Path file = Files.writeString(
-                folders.work().resolve("embeddings.yaml"), text + "python: {project: \"" + project + "\"}\n");
-        try (LocalCluster cluster = MobulaSystem.cluster();
-                ChildProcess deploy = ChildProcess.command(cluster.environment(), "serve", "deploy", file.toString())) {
-            var _ = deploy.finish();
-            load(IN_PYTHON);
-        }
+        HttpRuns.deployed(
+                Files.createTempDirectory(folders.work(), PREFIX),
+                chosen -> text.replace("8000", Integer.toString(chosen)) + "python: {project: \"" + project + "\"}\n",
+                chosen -> load(IN_PYTHON, chosen));
     }
 
-    /** @param cache the folder into which the example has downloaded the model */
-    void measureRay(PythonPeer ray, Path cache) throws IOException, InterruptedException {
-        ray.installAlso("onnxruntime==1.26.0", "tokenizers==0.22.1"); // the same ONNX Runtime as the example
-        for (int left = timing.starts(); left > 0; left--) {
+    /** Ray's one service stands beside both of Mobula's. It needs the model that the example has downloaded. */
+    private void measureRay() throws IOException, InterruptedException {
+        PythonPeer ray = bench.python(Peer.RAY, "onnxruntime==1.26.0", "tokenizers==0.22.1"); // as in the example
+        String model = bench.folders().cache().resolve(MODEL).toString();
+        for (int left = bench.timing().starts(); left > 0; left--) {
             long start = System.nanoTime();
-            try (ChildProcess program = ray.program(PREFIX, cache.resolve(MODEL).toString(), Integer.toString(port))) {
+            try (ChildProcess program = ray.start(PREFIX, model, Integer.toString(port))) {
                 results.add(FROM_NOTHING, firstAnswer(program, start));
-                if (left == 1) load(PREFIX, IN_PYTHON);
-            } catch (IOException e) {
-                throw ray.withLastLogLine(e);
+                if (left == 1) for (String service : List.of(PREFIX, IN_PYTHON)) load(service, port);
             }
         }
     }
@@ -170,28 +159,15 @@ final class EmbeddingService {
             }
             TimeUnit.MILLISECONDS.sleep(50);
         }
-        throw new IOException("The embedding service has ended, or has not answered within five minutes.");
+        throw server.failure("The embedding service has ended, or has not answered within five minutes.");
     }
 
-    /** @param services the rows that get the figures. Ray's one service stands beside both of Mobula's */
-    private void load(String... services) throws IOException {
-        for (int clients : CLIENTS.reversed()) { // many clients warm the server up sooner
-            List<String> names = Stream.of(services)
-                    .map(service -> name(service, clients))
-                    .filter(name -> chosen.test(name + "requests"))
-                    .toList();
-            if (names.isEmpty()) continue;
-            var load = new HttpLoad("/embed", BODY, clients);
-            var _ = load.run(port, TIME_FACTOR * timing.warmUpSeconds());
-            for (int repeat = 0; repeat < timing.repeats(); repeat++) {
-                HttpLoad.Answers answers = load.run(port, TIME_FACTOR * timing.seconds());
-                for (String name : names) {
-                    results.add(name + "requests", answers.perSecond());
-                    results.add(name + "median", answers.latencyMillis(0.5));
-                    results.add(name + "p99", answers.latencyMillis(0.99));
-                    results.add(name + "succeeded", answers.succeededPercent());
-                }
-            }
-        }
+    private void load(String service, int serverPort) throws IOException {
+        Timing usual = bench.timing();
+        var longer = new Timing(TIME_FACTOR * usual.warmUpSeconds(), usual.repeats(), TIME_FACTOR * usual.seconds());
+        for (int clients : CLIENTS.reversed()) // many clients warm the server up sooner
+        if (bench.hasAny(rows(service, clients)))
+                HttpRuns.latencies(
+                        new HttpLoad("/embed", BODY, clients), serverPort, rows(service, clients), longer, results);
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.bench;
 
 import io.mobula.api.Mobula;
+import io.mobula.api.Task;
 import java.io.IOException;
 
 /** The shortest program: runs one task, prints a line, and waits for the end of its standard input. */
@@ -9,9 +10,14 @@ final class FirstResult {
 
     private FirstResult() {}
 
+    /** For classes that name the runtime, which jobs cannot load. */
+    static Task<Integer> task() {
+        return () -> 1;
+    }
+
     public static void main(String[] arguments) throws IOException {
         try (Mobula mobula = Mobula.connect()) {
-            int one = mobula.submit(() -> 1).get();
+            int one = mobula.submit(task()).get();
             if (one != 1) throw new IllegalStateException("The task returned " + one);
             System.out.println(DONE_LINE);
             System.in.readAllBytes();

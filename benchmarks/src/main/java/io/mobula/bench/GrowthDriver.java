@@ -24,7 +24,7 @@ final class GrowthDriver {
     /** @param arguments an empty folder, the selection and the timing */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Selection selection = Selection.parse(arguments[1]);
-        Timing timing = Timing.parse(arguments[2], arguments[3], arguments[4]);
+        Timing timing = Timing.parse(arguments);
         List<GrowthLoad> loads = GrowthLoad.all().stream()
                 .filter(load -> !selection.of(Figure.allOf(load)).isEmpty())
                 .toList();

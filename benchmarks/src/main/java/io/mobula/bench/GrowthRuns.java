@@ -1,6 +1,5 @@
 package io.mobula.bench;
 
-import io.mobula.bench.Bench.Measurement;
 import io.mobula.bench.Results.Role;
 import io.mobula.cli.cluster.JvmCommand;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Measures how rates grow with the number of nodes. Each size is a column, and one {@link GrowthDriver} fills them all. */
-record GrowthRuns(Bench.Options options, ShutdownGuard guard) {
+record GrowthRuns(Harness bench) {
     static final String PREFIX = "growth";
     static final List<Benchmark> ALL = GrowthLoad.all().stream()
             .flatMap(load -> Figure.allOf(load).stream())
@@ -46,37 +45,22 @@ record GrowthRuns(Bench.Options options, ShutdownGuard guard) {
         return timing.equals(Timing.QUICK) ? List.of(1, 3) : List.of(1, 2, 4, 8, 16);
     }
 
-    /** The first measurement also fills the columns that the others return. */
-    List<Measurement> install() {
-        List<Results> columns = sizes(options.timing()).stream()
+    List<Results> measure() throws InterruptedException {
+        List<Results> columns = sizes(bench.timing()).stream()
                 .map(nodes -> new Results(nodes == 1 ? "1 node" : nodes + " nodes", Role.MOBULA, System.err))
                 .toList();
-        return columns.stream()
-                .<Measurement>map(column -> () -> {
-                    if (column.equals(columns.getFirst())) measure(columns);
-                    return column;
-                })
-                .toList();
+        bench.attempt(
+                new Part(ALL, (_, _) -> {
+                    try (DiskFolder folder = DiskFolder.create();
+                            var driver = ChildProcess.isolated(command(folder.path()), Map.of(), folder.path())) {
+                        for (Results column : columns) read(driver, column);
+                    }
+                }),
+                columns.getFirst());
+        return columns;
     }
 
-    private void measure(List<Results> columns) throws InterruptedException {
-        guard.check();
-        Results current = columns.getFirst();
-        try (DiskFolder folder = DiskFolder.create()) {
-            var log = new LogFile(folder.path().resolve("driver.log"));
-            try (var driver = ChildProcess.isolated(command(folder.path()), Map.of(), folder.path(), log)) {
-                for (Results column : columns) {
-                    current = column;
-                    read(driver, column, log);
-                }
-            }
-        } catch (IOException e) {
-            guard.check();
-            current.failed(PREFIX, e);
-        }
-    }
-
-    private static void read(ChildProcess driver, Results column, LogFile log) throws IOException {
+    private static void read(ChildProcess driver, Results column) throws IOException {
         for (Optional<String> line = driver.line(); line.isPresent(); line = driver.line()) {
             if (line.get().equals(GrowthDriver.SIZE_DONE)) {
                 column.endLine();
@@ -84,13 +68,11 @@ record GrowthRuns(Bench.Options options, ShutdownGuard guard) {
             }
             column.addLine(line.get());
         }
-        throw new IOException("The driver has ended early. " + log.lastLines());
+        throw driver.failure("The driver has ended before it had measured " + column.system() + ".");
     }
 
     private List<String> command(Path folder) {
-        var arguments =
-                new ArrayList<>(List.of(folder.toString(), options.selection().argument()));
-        arguments.addAll(options.timing().arguments());
+        List<String> arguments = List.of(bench.arguments(folder.toString()));
         JvmCommand own = JvmCommand.small();
         // In its namespace the account is root, but cannot write to the home folder of root.
         List<String> flags = List.of("-Xms1g", "-Xmx1g", "-XX:+UseSerialGC", "-Duser.home=" + folder);

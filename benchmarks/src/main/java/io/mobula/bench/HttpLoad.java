@@ -30,9 +30,6 @@ final class HttpLoad {
     private static final int CONNECTIONS = 32;
     private static final long TIMEOUT_NANOS = 60_000_000_000L;
 
-    /** A server warms up this many times as long as a microbenchmark. On two busy cores, the JIT compiler needs over 20 s for the code of a request. */
-    private static final int WARM_UP_FACTOR = 10;
-
     /** Requests after which the JIT compiler has compiled the code of this class. */
     private static final int OWN_WARM_UP_REQUESTS = 20_000;
 
@@ -69,13 +66,6 @@ final class HttpLoad {
         try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
-    }
-
-    static void measure(int port, Timing timing, Results results) throws IOException {
-        var load = new HttpLoad("/noop", CONNECTIONS);
-        load.perSecond(port, WARM_UP_FACTOR * timing.warmUpSeconds());
-        for (int repeat = 0; repeat < timing.repeats(); repeat++)
-            results.add(Benchmark.REQUESTS, load.perSecond(port, timing.seconds()));
     }
 
     /** Sends this number of requests to a route that must echo them, and returns the responses per second. */
@@ -165,10 +155,6 @@ final class HttpLoad {
             if (succeededNanos.isEmpty()) throw new IOException("All requests failed: " + failures.getFirst());
             succeededNanos.sort(null);
             return succeededNanos.get((int) (share * succeededNanos.size())) / 1e6;
-        }
-
-        double succeededPercent() {
-            return 100.0 * succeededNanos.size() / (succeededNanos.size() + failures.size());
         }
 
         /** The first response whose status was not 200, or whose body was wrong. */

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -26,18 +25,17 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
 
     record Library(String group, String artifact, String version) {
         /** Returns the folder with this library and its dependencies. Fetches them unless they are in the cache. */
-        Path install(Folders folders, Consumer<String> progress) throws IOException, InterruptedException {
-            return install(List.of(this), folders, progress);
+        Path install(Folders folders) throws IOException, InterruptedException {
+            return install(List.of(this), folders);
         }
 
         /** The same for libraries that are used together. The first names the folder, and its versions count. */
-        static Path install(List<Library> all, Folders folders, Consumer<String> progress)
-                throws IOException, InterruptedException {
+        static Path install(List<Library> all, Folders folders) throws IOException, InterruptedException {
             Library first = all.getFirst();
             Path folder = folders.cache().resolve(first.artifact + "-" + first.version);
             Path installed = folder.resolve("installed");
             if (!Files.exists(installed)) {
-                progress.accept(
+                System.err.println(
                         "Installing " + first.artifact + " " + first.version + " into " + folder + " (once) ...");
                 Path pom = Files.writeString(Files.createDirectories(folder).resolve("pom.xml"), pom(all));
                 ChildProcess.lastLineOf(List.of(
@@ -70,21 +68,19 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
     }
 
     /** Fetches the peer's libraries and its server, and compiles its programs. */
-    static JavaPeer install(Peer peer, Folders folders, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        String searchPath = System.getenv().getOrDefault("PATH", "");
+    static JavaPeer install(Peer peer, Folders folders) throws IOException, InterruptedException {
         return switch (peer) {
-            case HAZELCAST -> grid(peer, "Hazelcast", HAZELCAST, folders, progress);
-            case IGNITE -> grid(peer, "Ignite", IGNITE, folders, progress);
+            case HAZELCAST -> grid(peer, "Hazelcast", HAZELCAST, folders);
+            case IGNITE -> grid(peer, "Ignite", IGNITE, folders);
             case TEMPORAL_JAVA -> {
-                var server = TemporalServer.find(searchPath, folders.cache(), progress);
+                var server = TemporalServer.find(folders);
                 String name = "Temporal " + server.version() + " (Java SDK " + TEMPORAL.version() + ")";
-                yield durable(name, peer, "TemporalSteps", TEMPORAL.install(folders, progress), server::start, folders);
+                yield durable(name, peer, "TemporalSteps", TEMPORAL.install(folders), server::start, folders);
             }
             case DBOS_JAVA -> {
-                var server = PostgresServer.find(searchPath, folders.cache(), progress);
+                var server = PostgresServer.find(folders);
                 String name = "DBOS for Java " + DBOS.version() + " (PostgreSQL " + server.version() + ")";
-                yield durable(name, peer, "DbosSteps", DBOS.install(folders, progress), server::start, folders);
+                yield durable(name, peer, "DbosSteps", DBOS.install(folders), server::start, folders);
             }
             case RAY, DBOS, TEMPORAL, PREFECT, LUIGI, DAFT, DUCKDB, PEKKO ->
                 throw new IllegalArgumentException(peer.word() + " has no whole programs in Java");
@@ -92,12 +88,12 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
     }
 
     /** A peer whose server is a JVM that has the classes of the programs. */
-    private static JavaPeer grid(Peer peer, String title, Library library, Folders folders, Consumer<String> progress)
+    private static JavaPeer grid(Peer peer, String title, Library library, Folders folders)
             throws IOException, InterruptedException {
         var jar = ProgramJar.compile(
                 folders,
                 peer.word(),
-                List.of(library.install(folders, progress)),
+                List.of(library.install(folders)),
                 "whole/Work.java",
                 "whole/MonteCarlo.java",
                 "whole/" + title + "Tasks.java",
@@ -136,16 +132,16 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
     }
 
     /** Measures a step and a fan-out after a warm-up, with the workflows of the whole programs. */
-    void measureSteps(Selection selection, Timing timing, Results results) throws IOException, InterruptedException {
-        String step = Benchmark.STEP + Benchmark.EMBEDDED;
-        String fanOut = Benchmark.FAN_OUT + Benchmark.EMBEDDED;
+    void measureSteps(Harness bench, Results results) throws IOException, InterruptedException {
+        Benchmark step = Section.row(DurableRuns.STEP + DurableRuns.EMBEDDED);
+        Benchmark fanOut = Section.row(DurableRuns.FAN_OUT + DurableRuns.EMBEDDED);
         try (DiskFolder folder = DiskFolder.create();
                 Server running = server.start(folder.path())) {
-            if (selection.has(step))
-                for (double seconds : secondsPerStep(WholeProgram.CHAIN, timing, running, folder.path()))
+            if (bench.has(step))
+                for (double seconds : secondsPerStep(WholeProgram.CHAIN, bench.timing(), running, folder.path()))
                     results.add(step, seconds * 1e3);
-            if (selection.has(fanOut))
-                for (double seconds : secondsPerStep(WholeProgram.MAP, timing, running, folder.path()))
+            if (bench.has(fanOut))
+                for (double seconds : secondsPerStep(WholeProgram.MAP, bench.timing(), running, folder.path()))
                     results.add(fanOut, 1 / seconds);
         }
     }
@@ -155,13 +151,8 @@ record JavaPeer(String name, Peer peer, ProgramJar jar, List<String> flags, Stri
         int size = program.size(timing);
         List<String> command = new ArrayList<>(command(program, size, running.address()));
         command.addAll(timing.arguments());
-        var log = new LogFile(folder.resolve("program.log"));
-        try (ChildProcess process = ChildProcess.isolated(command, running.environment(), folder, log)) {
-            return process.finish().stream()
-                    .map(line -> Double.parseDouble(line) / size)
-                    .toList();
-        } catch (IOException e) {
-            throw new IOException(e.getMessage() + " " + log.lastLines(), e);
-        }
+        return ChildProcess.isolated(command, running.environment(), folder).finish().stream()
+                .map(line -> Double.parseDouble(line) / size)
+                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package io.mobula.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +16,6 @@ final class JobProcess implements AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
 
     private final ChildProcess child;
-    private final LogFile log;
 
     /** A job has taken too long, and its program was killed. */
     static final class OverLimit extends IOException {
@@ -30,12 +28,11 @@ final class JobProcess implements AutoCloseable {
 
     JobProcess(List<String> command, Map<String, String> environment, Path folder)
             throws IOException, InterruptedException {
-        log = new LogFile(Files.createTempFile(folder, "errors", ".log"));
-        child = ChildProcess.isolated(command, environment, folder, log);
+        child = ChildProcess.isolated(command, environment, folder);
         try {
             var _ = answer(START_LIMIT);
-        } catch (OverLimit e) {
-            throw new IOException("A program has not started. " + log.lastLines(), e);
+        } catch (OverLimit _) {
+            throw child.failure("A program has not started.");
         }
     }
 
@@ -50,8 +47,8 @@ final class JobProcess implements AutoCloseable {
         try {
             String text = line.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return Double.parseDouble(text.substring(text.indexOf(ANSWER) + ANSWER.length()));
-        } catch (ExecutionException e) {
-            throw new IOException("A program has failed. " + log.lastLines(), e);
+        } catch (ExecutionException _) {
+            throw child.failure("A program has failed.");
         } catch (TimeoutException _) {
             List<ProcessHandle> helpers = child.process().descendants().toList();
             child.process().destroy();

@@ -17,20 +17,25 @@ import java.util.List;
 /** Measures forced writes of one small record, one after the other. A durable step needs one such write. */
 final class JournalWrites {
     private static final Benchmark FILE =
-            new Benchmark("forced write, plain file", Unit.MILLISECONDS, "200 bytes into a file, without Mobula");
+            Benchmark.millis("forced write, plain file", "200 bytes into a file, without Mobula");
     private static final Replicas ONE = new Replicas(1, "forced write, 1 control node");
-    private static final Replicas THREE = new Replicas(3, "forced write" + Benchmark.REPLICATED);
-    static final List<Benchmark> ALL = List.of(FILE, ONE.time(), ONE.cpu(), THREE.time(), THREE.cpu());
+    private static final Replicas THREE = new Replicas(3, "forced write" + DurableRuns.REPLICATED);
+    static final List<Part> PARTS = List.of(
+            new Part(List.of(FILE), (bench, results) -> writeFile(bench.timing(), results)), ONE.part(), THREE.part());
 
     private static final int RECORD_BYTES = 200;
 
     private record Replicas(int count, String name) {
+        Part part() {
+            return new Part(List.of(time(), cpu()), (bench, results) -> writeJournal(this, bench.timing(), results));
+        }
+
         Benchmark time() {
-            return new Benchmark(name, Unit.MILLISECONDS, "200 bytes from a program into the journal");
+            return Benchmark.millis(name, "200 bytes from a program into the journal");
         }
 
         Benchmark cpu() {
-            return new Benchmark(name + ", CPU", Unit.MILLISECONDS, "the CPU time of all nodes for that write");
+            return Benchmark.millis(name + ", CPU", "the CPU time of all nodes for that write");
         }
     }
 
@@ -39,13 +44,6 @@ final class JournalWrites {
     }
 
     private JournalWrites() {}
-
-    static void measure(List<Benchmark> chosen, Timing timing, Results results) throws IOException {
-        if (chosen.contains(FILE)) writeFile(timing, results);
-        for (Replicas replicas : List.of(ONE, THREE))
-            if (chosen.contains(replicas.time()) || chosen.contains(replicas.cpu()))
-                writeJournal(replicas, timing, results);
-    }
 
     /** Like a file of the journal, this one has its size in advance. */
     private static void writeFile(Timing timing, Results results) throws IOException {
@@ -58,7 +56,7 @@ final class JournalWrites {
                 };
                 for (int i = 0; i < timing.repeats(); i++)
                     results.add(
-                            FILE.name(),
+                            FILE,
                             Spread.of(millisOfEach(write, timing.seconds())).median());
             }
         }
@@ -77,8 +75,8 @@ final class JournalWrites {
                 long cpuBefore = TriggerCosts.cpuMillis(nodes);
                 List<Double> millis = millisOfEach(write, timing.seconds());
                 double cpuMillis = (double) (TriggerCosts.cpuMillis(nodes) - cpuBefore);
-                results.add(replicas.time().name(), Spread.of(millis).median());
-                results.add(replicas.cpu().name(), cpuMillis / millis.size());
+                results.add(replicas.time(), Spread.of(millis).median());
+                results.add(replicas.cpu(), cpuMillis / millis.size());
             }
         }
     }

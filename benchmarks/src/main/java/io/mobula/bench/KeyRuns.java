@@ -1,5 +1,7 @@
 package io.mobula.bench;
 
+import io.mobula.bench.Harness.Measurement;
+import io.mobula.bench.Results.Role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,21 +10,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Measures actors by key and saved maps, and Pekko's Cluster Sharding beside them. The caller has a process of its own. */
-record KeyRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
-    static final String PREFIX = "keys";
+final class KeyRuns {
 
-    private static final Benchmark FIRST = new Benchmark(
-            "keys: first calls", Unit.PER_SECOND, "first call of each of 1 million keys, in 2 GB of heap");
+    private static final Benchmark FIRST =
+            Benchmark.rate("keys: first calls", "first call of each of 1 million keys, in 2 GB of heap");
     private static final Benchmark LATER =
-            new Benchmark("keys: later calls", Unit.PER_SECOND, "second call of each; only Mobula saves these calls");
+            Benchmark.rate("keys: later calls", "second call of each; only Mobula saves these calls");
     private static final Benchmark SAVED =
-            new Benchmark("keys: saved calls", Unit.PER_SECOND, "call of one of 10,000 keys, forced to disk");
+            Benchmark.rate("keys: saved calls", "call of one of 10,000 keys, forced to disk");
     private static final List<Benchmark> STATES = Stream.of("one call", "one call of a plain actor")
             .flatMap(call -> Stream.of("1 KB", "1 GB")
-                    .map(size -> new Benchmark(
-                            "keys: " + call + ", " + size + " of state",
-                            Unit.MILLISECONDS,
-                            "changes 1 KB in a saved map")))
+                    .map(size -> Benchmark.millis(
+                            "keys: " + call + ", " + size + " of state", "changes 1 KB in a saved map")))
             .toList();
 
     static final List<Benchmark> ALL =
@@ -50,43 +49,33 @@ record KeyRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
         void measure(String word, int size, Results results) throws IOException, InterruptedException;
     }
 
-    List<Bench.Measurement> install(List<Peer> peers) throws IOException, InterruptedException {
-        var columns = new ArrayList<>(List.of(column("Mobula", Results.Role.MOBULA, mobula())));
-        if (peers.isEmpty()) return columns;
-        var database =
-                PostgresServer.find(System.getenv().getOrDefault("PATH", ""), folders.cache(), System.err::println);
-        String name = "Pekko " + PEKKO_VERSION + " (PostgreSQL " + database.version() + ")";
-        columns.add(column(name, Results.Role.PEER, pekko(database)));
-        return columns;
-    }
+    private KeyRuns() {}
 
-    private Bench.Measurement column(String name, Results.Role role, Program program) {
-        return () -> {
-            var results = new Results(name, role, System.err);
-            boolean isQuick = options.timing().equals(Timing.QUICK);
-            Selection selection = options.selection();
-            if (selection.has(FIRST.name()) || selection.has(LATER.name()))
-                for (int i = 0; i < options.timing().starts(); i++)
-                    measure(program, "many", isQuick ? 10_000 : 1_000_000, results);
-            if (selection.has(SAVED.name())) measure(program, "saved", isQuick ? 1 : 15, results);
-            if (role == Results.Role.MOBULA && !selection.of(STATES).isEmpty())
-                measure(program, "state", isQuick ? 10_000 : 1_000_000, results);
-            results.endLine();
-            return results;
-        };
-    }
-
-    private void measure(Program program, String word, int size, Results results) throws InterruptedException {
-        guard.check();
-        try {
-            program.measure(word, size, results);
-        } catch (IOException failure) {
-            guard.check();
-            results.failed(word, failure);
+    static Measurement install(Harness bench) throws IOException, InterruptedException {
+        Program mobula = mobula(bench.folders());
+        List<Part> parts = new ArrayList<>(calls(mobula));
+        parts.add(part(STATES, mobula, "state", 1_000_000));
+        var columns = new ArrayList<>(List.of(new Harness.Column("Mobula", Role.MOBULA, parts)));
+        if (!bench.section().peers().isEmpty()) {
+            var database = PostgresServer.find(bench.folders());
+            String name = "Pekko " + PEKKO_VERSION + " (PostgreSQL " + database.version() + ")";
+            columns.add(new Harness.Column(name, Role.PEER, calls(pekko(database, bench.folders()))));
         }
+        return bench.columns(columns);
     }
 
-    private Program mobula() throws IOException {
+    private static List<Part> calls(Program program) {
+        return List.of(
+                part(List.of(FIRST, LATER), program, "many", 1_000_000).repeated(),
+                part(List.of(SAVED), program, "saved", 15));
+    }
+
+    private static Part part(List<Benchmark> rows, Program program, String word, int size) {
+        return new Part(
+                rows, (bench, results) -> program.measure(word, bench.timing().size(size, 100), results));
+    }
+
+    private static Program mobula(Folders folders) throws IOException {
         var jar = ProgramJar.compile(
                 folders,
                 "mobula-keys",
@@ -109,31 +98,23 @@ record KeyRuns(Bench.Options options, Folders folders, ShutdownGuard guard) {
         };
     }
 
-    private Program pekko(PostgresServer postgres) throws IOException, InterruptedException {
-        Path libraries = JavaPeer.Library.install(PEKKO, folders, System.err::println);
+    private static Program pekko(PostgresServer postgres, Folders folders) throws IOException, InterruptedException {
+        Path libraries = JavaPeer.Library.install(PEKKO, folders);
         var jar = ProgramJar.compile(folders, "pekko", List.of(libraries), "keys/KeyLoad.java", "keys/PekkoKeys.java");
         return (word, size, results) -> {
             try (DiskFolder data = DiskFolder.create();
                     DiskFolder logs = DiskFolder.create();
-                    Server database =
-                            word.equals("saved") ? postgres.start(data.path()) : new Server("", Map.of(), () -> {})) {
+                    Server database = word.equals("saved") ? postgres.start(data.path()) : Server.NONE) {
                 String port = Integer.toString(HttpLoad.freePort());
                 List<String> server = Stream.of("PekkoKeys", "server", port, database.address())
                         .filter(argument -> !argument.isEmpty())
                         .toList();
                 List<String> caller =
                         jar.command(PEKKO_FLAGS, List.of("PekkoKeys", word, Integer.toString(size), port));
-                var log = new LogFile(logs.path().resolve("program.log"));
                 try (var _ = Server.start(
-                                        jar.command(PEKKO_FLAGS, server),
-                                        database.environment(),
-                                        logs.path(),
-                                        Server.READY)
-                                .process();
-                        ChildProcess driver = ChildProcess.isolated(caller, Map.of(), logs.path(), log)) {
-                    driver.measureInto(results);
-                } catch (IOException failure) {
-                    throw new IOException(failure.getMessage() + " " + log.lastLines(), failure);
+                                jar.command(PEKKO_FLAGS, server), database.environment(), logs.path(), Server.READY)
+                        .process()) {
+                    ChildProcess.isolated(caller, Map.of(), logs.path()).measureInto(results);
                 }
             }
         };

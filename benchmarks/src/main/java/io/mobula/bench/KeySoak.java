@@ -93,8 +93,9 @@ public final class KeySoak implements Soak.Load {
     private void makeLeader(String node) throws IOException, InterruptedException {
         for (int tried = 0; !ControlFailovers.awaitHealthyLog(cluster).equals(node); tried++) {
             if (tried == MAX_TRANSFERS) throw new IOException(node + " does not become the leader.");
-            try (var command = ChildProcess.command(cluster.environment(), "cluster", "control", "transfer", node)) {
-                command.finish();
+            try {
+                ChildProcess.command(cluster.environment(), "cluster", "control", "transfer", node)
+                        .finish();
             } catch (IOException failure) {
                 System.err.println("The transfer to " + node + " has failed: " + failure.getMessage());
             }

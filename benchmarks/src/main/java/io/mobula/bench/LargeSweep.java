@@ -9,25 +9,23 @@ import io.mobula.tune.SearchSpace;
 import io.mobula.tune.Tuner;
 import io.mobula.tune.Uniform;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Measures what the recording for the dashboard costs an embedded sweep whose trials only report, and how fast the
- * control API answers for that sweep. Arguments: the number of trials, a free port, and an empty folder.
+ * control API answers for that sweep. Arguments: a {@link Selection} and a {@link Timing}.
  */
-public final class LargeSweep {
+final class LargeSweep {
+    private static final Benchmark PLAIN =
+            Benchmark.seconds("large sweep, not recorded", "10,000 trials with 10 reports each");
+    private static final Benchmark RECORDED = Benchmark.seconds("large sweep, recorded", "the same with a dashboard");
+    private static final Benchmark PAGES = Benchmark.millis("large sweep, slowest page", "the median of its requests");
+    static final List<Benchmark> ROWS = List.of(PLAIN, RECORDED, PAGES);
+
     private static final int REPORTS = 10;
-    private static final String TOKEN = UUID.randomUUID().toString();
-    private static final int ROUNDS = 3;
     private static final int REQUESTS = 21;
 
     record Config(
@@ -46,30 +44,33 @@ public final class LargeSweep {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        int trials = Integer.parseInt(arguments[0]);
-        int port = Integer.parseInt(arguments[1]);
-        ConnectOptions options =
-                ConnectOptions.embedded().withDirectory(Path.of(arguments[2])).withToken(TOKEN);
+        Timing timing = Timing.parse(arguments);
+        int trials = timing.size(10_000, 500);
+        int port = HttpLoad.freePort();
+        String token = UUID.randomUUID().toString();
+        ConnectOptions options = ConnectOptions.embedded().withToken(token);
         try (Mobula plain = Mobula.connect(options);
-                Mobula recorded = withDashboard(options, port);
-                HttpClient http = HttpClient.newHttpClient()) {
-            for (int round = 0; round <= ROUNDS; round++)
-                System.out.printf(
-                        Locale.ROOT,
-                        "%s: not recorded %.2f s, recorded %.2f s%n",
-                        round == 0 ? "warm-up" : "round " + round,
-                        sweepSeconds(plain, trials),
-                        sweepSeconds(recorded, trials));
-            String sweeps = "http://127.0.0.1:" + port + "/api/v1/sweeps";
+                Mobula recorded = withDashboard(options, port)) {
+            double _ = sweepSeconds(plain, trials) + sweepSeconds(recorded, trials); // warms up
+            for (int round = 0; round < timing.starts(); round++) {
+                PLAIN.report(sweepSeconds(plain, trials));
+                RECORDED.report(sweepSeconds(recorded, trials));
+            }
+            String server = "http://127.0.0.1:" + port;
+            String list = new PageTimes(token).get(server + "/api/v1/sweeps?state=succeeded");
             String id = Pattern.compile("sweep\\.large-\\d+")
-                    .matcher(get(http, sweeps + "?state=succeeded"))
+                    .matcher(list)
                     .results()
                     .findFirst()
                     .orElseThrow()
                     .group();
-            for (String part :
-                    List.of("", "/trials?sort=-config.rate", "/curves", "/coordinates", "/importance", "/csv"))
-                printTimes(http, sweeps + "/" + id + part);
+            var times = new PageTimes(
+                    token,
+                    Stream.of("", "/trials?sort=-config.rate", "/curves", "/coordinates", "/importance", "/csv")
+                            .map(part -> "sweeps/" + id + part)
+                            .toArray(String[]::new));
+            for (int i = 0; i < REQUESTS; i++) times.ask(server);
+            PAGES.report(times.slowestMedian());
         }
     }
 
@@ -84,34 +85,5 @@ public final class LargeSweep {
                         trial.report(new Epoch(epoch, config.rate() + config.dropout() / (epoch + 1)));
                 });
         return Timing.secondsSince(startNanos);
-    }
-
-    private static void printTimes(HttpClient http, String url) throws IOException, InterruptedException {
-        double[] millis = new double[REQUESTS];
-        int chars = 0;
-        for (int i = 0; i < REQUESTS; i++) {
-            long startNanos = System.nanoTime();
-            chars = get(http, url).length();
-            millis[i] = (System.nanoTime() - startNanos) / 1e6;
-        }
-        double first = millis[0];
-        Arrays.sort(millis);
-        System.out.printf(
-                Locale.ROOT,
-                "%s: first %.0f ms, median %.0f ms, %,d characters%n",
-                url,
-                first,
-                millis[REQUESTS / 2],
-                chars);
-    }
-
-    private static String get(HttpClient http, String url) throws IOException, InterruptedException {
-        var answer = http.send(
-                HttpRequest.newBuilder(URI.create(url))
-                        .header("Authorization", "Bearer " + TOKEN)
-                        .build(),
-                HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() != 200) throw new IOException(url + " has answered " + answer.body());
-        return answer.body();
     }
 }

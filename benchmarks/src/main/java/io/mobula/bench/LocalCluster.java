@@ -40,6 +40,11 @@ public final class LocalCluster implements AutoCloseable {
         return startIn(Files.createTempDirectory("mobula-bench"), nodes, cpus, environment, more);
     }
 
+    /** One node with all CPUs of this machine. */
+    static LocalCluster oneNode() throws IOException {
+        return start(1, Runtime.getRuntime().availableProcessors());
+    }
+
     /** Starts nodes that all keep the control log, in a folder on a disk. */
     static LocalCluster startControlNodes(int nodes, int cpus) throws IOException {
         return startIn(DiskFolder.create().path(), nodes, cpus, Map.of(), "--control", Integer.toString(nodes));
@@ -127,18 +132,5 @@ public final class LocalCluster implements AutoCloseable {
     public void close() throws IOException {
         supervisor.close();
         FileTrees.delete(folder);
-    }
-
-    /** Runs a program on a cluster of its own, and prints the program's output. */
-    static void runAndPrint(int nodes, int cpus, Class<?> main) throws IOException {
-        try (LocalCluster cluster = start(nodes, cpus)) {
-            cluster.runAndPrint(main);
-        }
-    }
-
-    void runAndPrint(Class<?> main) throws IOException {
-        try (ChildProcess driver = ChildProcess.java(main, environment())) {
-            for (var line = driver.line(); line.isPresent(); line = driver.line()) System.out.println(line.get());
-        }
     }
 }

@@ -56,7 +56,7 @@ final class MicroBenchmarks {
 
     public static void main(String[] arguments) throws Exception {
         try (Mobula mobula = Mobula.connect()) {
-            var timing = Timing.parse(arguments[1], arguments[2], arguments[3]);
+            var timing = Timing.parse(arguments);
             new MicroBenchmarks(mobula, Selection.parse(arguments[0]), timing).run();
         }
     }

@@ -21,14 +21,12 @@ import java.util.List;
 
 /** Measures how soon one new file in a large versioned folder starts its step, in an embedded program. */
 final class NewFiles {
-    private static final Benchmark STARTED = new Benchmark(
+    private static final Benchmark STARTED = Benchmark.millis(
             "folders, new file starts its step",
-            Unit.MILLISECONDS,
             "commit beside 200,000 processed files in 10,000 folders, and refresh, until the step begins");
-    static final List<Benchmark> ALL = List.of(STARTED);
+    static final Part PART = new Part(List.of(STARTED), (bench, results) -> measure(bench.timing(), results));
 
     private static final int FILES = 200_000;
-    private static final int QUICK_FILES = 20_000;
     private static final int FILES_PER_FOLDER = 20;
 
     /** A class of its own, so that a step need not initialise the list of benchmarks. */
@@ -48,8 +46,8 @@ final class NewFiles {
 
     private NewFiles() {}
 
-    static void measure(Timing timing, Results results) throws IOException, InterruptedException {
-        int count = timing.equals(Timing.QUICK) ? QUICK_FILES : FILES;
+    private static void measure(Timing timing, Results results) throws IOException, InterruptedException {
+        int count = timing.size(FILES, 10);
         try (DiskFolder folder = DiskFolder.create();
                 Mobula mobula = Mobula.connect(
                         ConnectOptions.embedded().withDirectory(folder.path().resolve("mobula")))) {
@@ -73,7 +71,7 @@ final class NewFiles {
                 refresh(assets);
                 byte[] begunNanos =
                         assets.folder("outputs").orElseThrow().snapshot().bytes(name);
-                results.add(STARTED.name(), (Long.parseLong(new String(begunNanos, UTF_8)) - startNanos) / 1e6);
+                results.add(STARTED, (Long.parseLong(new String(begunNanos, UTF_8)) - startNanos) / 1e6);
             }
         }
     }

@@ -1,26 +1,32 @@
 package io.mobula.bench;
 
-import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.workflow.Asset;
-import io.mobula.workflow.AssetStatus;
 import io.mobula.workflow.Assets;
 import io.mobula.workflow.Pool;
 import io.mobula.workflow.Run;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.Workflow;
 import io.mobula.workflow.Workflows;
-import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Measures a pool with many waiting steps, and many assets, in an embedded program. */
-public final class PoolSizes {
+final class PoolSizes {
+    private static final Benchmark WAIT =
+            Benchmark.seconds("large pool, steps begin to wait", "100,000 steps of one key");
+    private static final Benchmark LIST = Benchmark.seconds("large pool, list", "of the waiting steps");
+    private static final Benchmark OTHER =
+            Benchmark.seconds("large pool, other key", "a run with 3 steps, while those pass");
+    private static final Benchmark PASS = Benchmark.seconds("large pool, all steps pass", "64 slots");
+    private static final Benchmark MAKE =
+            Benchmark.seconds("large tree of assets", "10,000 steps each read and produce one");
+    private static final Benchmark STALE =
+            Benchmark.seconds("large tree of assets, stale", "a list after a change of the root");
+    static final List<Benchmark> ROWS = List.of(WAIT, LIST, OTHER, PASS, MAKE, STALE);
+
     private static final int SLOTS = 64;
     private static final Pool POOL = Pool.slots("shared", SLOTS);
     private static final Signal<Integer> GO = Signal.of("go", Integer.class);
@@ -66,59 +72,40 @@ public final class PoolSizes {
 
     private PoolSizes() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (arguments.length != 2 || !Arrays.stream(arguments).allMatch(size -> size.matches("[1-9]\\d{0,6}"))) {
-            System.err.println("Usage: PoolSizes WAITING_STEPS ASSETS, such as 100000 10000.");
-            System.exit(2);
-        }
-        try (DiskFolder folder = DiskFolder.create();
-                Mobula mobula = Mobula.connect(ConnectOptions.embedded().withDirectory(folder.path()))) {
-            waitingSteps(Workflows.on(mobula), Integer.parseInt(arguments[0]));
-            assets(mobula, Integer.parseInt(arguments[1]));
+    /** @param arguments a {@link Selection} and a {@link Timing} */
+    public static void main(String[] arguments) throws InterruptedException {
+        Selection selection = Selection.parse(arguments[0]);
+        Timing timing = Timing.parse(arguments);
+        try (Mobula mobula = Mobula.connect()) {
+            if (selection.hasAny(WAIT, LIST, OTHER, PASS))
+                waitingSteps(Workflows.on(mobula), timing.size(100_000, 500));
+            if (selection.hasAny(MAKE, STALE)) assets(mobula, timing.size(10_000, 500));
         }
     }
 
     private static void waitingSteps(Workflows workflows, int steps) throws InterruptedException {
         Run<?> gate = workflows.start(GATE, null);
-        awaitArrivals(SLOTS);
+        RunSizes.await(ARRIVALS, SLOTS);
         long start = System.nanoTime();
         Run<?> large = workflows.start(TENANT, new Tenant("large", steps));
-        awaitArrivals(steps);
-        print(steps + " steps of one key begin to wait", start);
-
-        start = System.nanoTime();
-        int shown = workflows.pools().getFirst().waiting().size();
-        print(shown + " waiting steps are listed", start);
+        RunSizes.await(ARRIVALS, steps);
+        WAIT.report(Timing.secondsSince(start));
+        LIST.report(Timing.secondsOf(workflows::pools));
 
         long opened = System.nanoTime();
         for (int i = 0; i < SLOTS; i++) gate.send(GO, i);
         gate.result();
-        start = System.nanoTime();
-        workflows.start(TENANT, new Tenant("small", 3)).result();
-        print("a run with 3 steps of another key starts and ends meanwhile", start);
+        OTHER.report(Timing.secondsOf(
+                () -> workflows.start(TENANT, new Tenant("small", 3)).result()));
         large.result();
-        print("all steps pass " + SLOTS + " slots", opened);
+        PASS.report(Timing.secondsSince(opened));
     }
 
     private static void assets(Mobula mobula, int count) {
-        long start = System.nanoTime();
-        Workflows.on(mobula).start(TREE, count).result();
-        print(count + " steps each read and produce an asset", start);
+        MAKE.report(
+                Timing.secondsOf(() -> Workflows.on(mobula).start(TREE, count).result()));
         Assets assets = Assets.on(mobula);
         assets.record(Asset.named("asset0"));
-        start = System.nanoTime();
-        long stale = assets.list().stream()
-                .filter(asset -> asset.state() == AssetStatus.State.STALE)
-                .count();
-        print(stale + " assets are found stale", start);
-    }
-
-    private static void awaitArrivals(int count) throws InterruptedException {
-        if (!ARRIVALS.tryAcquire(count, 10, TimeUnit.MINUTES))
-            throw new IllegalStateException("Not all steps have reached the pool within 10 minutes");
-    }
-
-    private static void print(String what, long startNanos) {
-        System.out.printf(Locale.ROOT, "%s: %.2f s%n", what, Timing.secondsSince(startNanos));
+        STALE.report(Timing.secondsOf(assets::list));
     }
 }

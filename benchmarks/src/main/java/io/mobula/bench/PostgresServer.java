@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -26,9 +25,11 @@ record PostgresServer(Path programs, String version) {
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
     /** Finds or installs the programs, as {@link CondaPackage#find} does. */
-    static PostgresServer find(String searchPath, Path cache, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        Path programs = PACKAGE.find(searchPath, cache, progress).toRealPath().getParent();
+    static PostgresServer find(Folders folders) throws IOException, InterruptedException {
+        String searchPath = System.getenv().getOrDefault("PATH", "");
+        Path programs = PACKAGE.find(searchPath, folders.cache(), System.err::println)
+                .toRealPath()
+                .getParent();
         String answer;
         try {
             answer = ChildProcess.lastLineOf(command(programs.resolve("postgres"), "--version"));

@@ -154,7 +154,9 @@ record ProgramSystem(
         };
     }
 
-    static ProgramSystem ray(PythonPeer ray) {
+    static ProgramSystem of(Peer peer, Harness bench) throws IOException, InterruptedException {
+        if (peer.isJava()) return JavaPeer.install(peer, bench.folders()).wholePrograms();
+        PythonPeer ray = bench.python(peer);
         Server.Starter head = folder -> {
             Map<String, String> shared = Map.of("BENCH_RAY_HOME", folder.toString(), "RAY_AUTH_MODE", "token");
             return Server.start(ray.command(ray.script(), List.of("head")), shared, folder, Server.READY)

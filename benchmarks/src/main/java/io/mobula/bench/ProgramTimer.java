@@ -1,5 +1,6 @@
 package io.mobula.bench;
 
+import io.mobula.bench.Harness.Measurement;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -30,6 +31,20 @@ final class ProgramTimer {
         this.timing = timing;
         this.guard = guard;
         this.results = new Results(system.name(), system.role(), System.err);
+    }
+
+    /** The table of whole programs, in which one system follows the other. */
+    static Measurement install(Harness bench) throws IOException, InterruptedException {
+        List<ProgramSystem> systems = new ArrayList<>(ProgramSystem.mobula(bench.folders()));
+        for (Peer peer : bench.section().peers()) systems.add(ProgramSystem.of(peer, bench));
+        systems.add(ProgramSystem.plainJava(bench.folders()));
+        return () -> {
+            List<Results> all = new ArrayList<>();
+            for (ProgramSystem system : systems)
+                all.add(new ProgramTimer(system, bench.timing(), bench.guard())
+                        .measure(bench.section().benchmarks()));
+            return all;
+        };
     }
 
     /** Runs those of the system's programs that give one of these figures. The results include the failures. */
@@ -116,7 +131,7 @@ final class ProgramTimer {
                 var _ = run(program, running);
             }
             double seconds = run(program, running);
-            results.add(program.benchmark().name(), seconds);
+            results.add(program.benchmark(), seconds);
             return seconds <= MAX_REPEATED_SECONDS ? Ending.SOON : Ending.LATE;
         } catch (IOException e) {
             guard.check();
@@ -131,18 +146,15 @@ final class ProgramTimer {
         Path folder = running.folder().path();
         int size = program.size(timing);
         List<String> command = system.launcher().command(program, size, server.address());
-        var log = new LogFile(folder.resolve("program.log"));
         long start = System.nanoTime();
-        try (ChildProcess process = ChildProcess.isolated(command, server.environment(), folder, log)) {
+        try (ChildProcess process = ChildProcess.isolated(command, server.environment(), folder)) {
             if (program == WholeProgram.DEPLOYMENT) {
                 String line = process.lineWith("serving ");
                 int port = URI.create(line.substring(line.lastIndexOf(' ') + 1)).getPort();
-                results.add(WholeProgram.FIRST_REQUESTS.name(), HttpLoad.echoesPerSecond(port, size));
+                results.add(WholeProgram.FIRST_REQUESTS, HttpLoad.echoesPerSecond(port, size));
             }
             printed.check(program, system.role(), process.finish());
             return Timing.secondsSince(start);
-        } catch (IOException e) {
-            throw new IOException(e.getMessage() + " " + log.lastLines(), e);
         }
     }
 }

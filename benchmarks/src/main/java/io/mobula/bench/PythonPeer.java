@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Map;
 
 /**
  * A peer that is installed in its own Python environment, and the script that measures it.
@@ -14,9 +13,9 @@ import java.util.function.Consumer;
  * @param title the peer's name
  * @param version the installed version
  * @param python the interpreter of the environment
- * @param errors the file for the peer's log
+ * @param work the folder in which its programs run
  */
-record PythonPeer(String title, String version, Path python, Path script, Path errors) {
+record PythonPeer(String title, String version, Path python, Path script, Path work) {
     /**
      * A release on PyPI.
      *
@@ -43,56 +42,42 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
         }
     }
 
-    /** The peer in the environment of the user's interpreter, or else in the cache. */
-    static PythonPeer find(Peer peer, Optional<Path> python, Folders folders) throws IOException, InterruptedException {
-        if (python.isEmpty()) return install(peer, folders.cache(), folders.programs(), System.err::println);
-        return in(
-                peer,
-                python.get().toAbsolutePath(),
-                folders.programs(),
-                Files.createTempFile(folders.work(), peer.word(), ".log"));
-    }
-
     /** Installs the peer's release into the cache unless it is already there. Takes the newest version if that release cannot be installed. */
-    private static PythonPeer install(Peer peer, Path cache, Path programs, Consumer<String> progress)
+    static PythonPeer install(Peer peer, Folders folders, String... morePackages)
             throws IOException, InterruptedException {
         Release release = Release.of(peer);
         String title = release.name() + " " + release.version();
-        Path folder = cache.resolve(peer.word() + "-" + release.version()).toAbsolutePath();
+        Path folder = folders.cache().resolve(peer.word() + "-" + release.version());
         Path python = folder.resolve("bin/python");
         Path installed = folder.resolve("installed");
         if (!Files.exists(installed)) {
-            progress.accept("Installing " + title + " into " + folder + " (once, " + release.size() + ") ...");
+            System.err.println("Installing " + title + " into " + folder + " (once, " + release.size() + ") ...");
             ChildProcess.lastLineOf(List.of("python3", "-m", "venv", folder.toString()));
             try {
                 ChildProcess.lastLineOf(pip(python, release.requirement() + "==" + release.version()));
             } catch (IOException notThere) {
-                progress.accept(title + " cannot be installed; trying the newest ...");
+                System.err.println(title + " cannot be installed; trying the newest ...");
                 ChildProcess.lastLineOf(pip(python, release.requirement()));
             }
             Files.createFile(installed);
         }
-        return in(peer, python, programs, folder.resolve("errors.log"));
+        for (String requirement : morePackages) ChildProcess.lastLineOf(pip(python, requirement));
+        return in(peer, python, folders);
     }
 
-    private static PythonPeer in(Peer peer, Path python, Path programs, Path errors)
-            throws IOException, InterruptedException {
+    /** The peer in the environment of this interpreter. */
+    static PythonPeer in(Peer peer, Path python, Folders folders) throws IOException, InterruptedException {
         Release release = Release.of(peer);
         String version = ChildProcess.lastLineOf(List.of(
                 python.toString(),
                 "-c",
                 "from importlib.metadata import version; print(version('" + release.packageName() + "'))"));
-        Path script = programs.resolve(peer.word() + "_side.py").toAbsolutePath();
-        return new PythonPeer(release.name(), version, python, script, errors);
+        Path script = folders.programs().resolve(peer.word() + "_side.py");
+        return new PythonPeer(release.name(), version, python, script, folders.work());
     }
 
     private static List<String> pip(Path python, String wanted) {
         return List.of(python.toString(), "-m", "pip", "install", "--quiet", "--disable-pip-version-check", wanted);
-    }
-
-    /** Adds packages to the peer's environment, unless it has them. */
-    void installAlso(String... requirements) throws IOException, InterruptedException {
-        for (String requirement : requirements) ChildProcess.lastLineOf(pip(python, requirement));
     }
 
     /** The peer's name and installed version. */
@@ -107,25 +92,7 @@ record PythonPeer(String title, String version, Path python, Path script, Path e
         return command;
     }
 
-    ChildProcess program(String firstArgument, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(command(script, List.of(firstArgument)));
-        command.addAll(List.of(arguments));
-        return ChildProcess.other(command, errors);
-    }
-
-    /** Adds the last line of the peer's log to the exception's message. */
-    IOException withLastLogLine(IOException e) throws IOException {
-        String last = Files.readAllLines(errors).stream()
-                .filter(line -> !line.isBlank())
-                .reduce("", (_, line) -> line);
-        return new IOException(e.getMessage().strip() + " " + last + " (" + errors + ")", e);
-    }
-
-    void measure(Results results, String firstArgument, String... arguments) throws IOException, InterruptedException {
-        try (ChildProcess program = program(firstArgument, arguments)) {
-            program.measureInto(results);
-        } catch (IOException e) {
-            throw withLastLogLine(e);
-        }
+    ChildProcess start(String... arguments) throws IOException {
+        return ChildProcess.isolated(command(script, List.of(arguments)), Map.of(), work);
     }
 }

@@ -21,8 +21,8 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Mobula's side of {@link PythonRuns}; {@code ray_python.py} is Ray's. Arguments: a {@link Selection}, a {@link Timing}, the
- * folder of the code, and the interpreter.
+ * Mobula's side of {@link PythonRuns}; {@code ray_python.py} is Ray's. Arguments: the folder of the code, the interpreter,
+ * a {@link Selection} and a {@link Timing}.
  */
 record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing timing) {
     private static final int BATCH = 1_000;
@@ -31,9 +31,9 @@ record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing
         try (Mobula mobula = Mobula.connect()) {
             new PythonWork(
                             mobula,
-                            Python.project(Path.of(arguments[4]), arguments[5]),
-                            Selection.parse(arguments[0]),
-                            Timing.parse(arguments[1], arguments[2], arguments[3]))
+                            Python.project(Path.of(arguments[0]), arguments[1]),
+                            Selection.parse(arguments[2]),
+                            Timing.parse(arguments))
                     .measure();
         }
     }
@@ -53,11 +53,10 @@ record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing
         repeat(PythonRuns.OUT, () -> awaitAndDrop(mobula.submit(make)), one -> one * 1_000);
 
         repeat(PythonRuns.START, this::startActor, one -> one * 1_000);
-        int divisor = timing.equals(Timing.QUICK) ? 10 : 1;
         PythonTrainable train = code.trainable("digits:train");
         for (int round = 0; round < timing.starts(); round++)
-            sweep(PythonRuns.LONG_SWEEP, 100 / divisor, train.reuseProcesses());
-        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.SHORT_SWEEP, 20 / divisor, train);
+            sweep(PythonRuns.LONG_SWEEP, timing.size(100, 10), train.reuseProcesses());
+        for (int round = 0; round < timing.starts(); round++) sweep(PythonRuns.SHORT_SWEEP, timing.size(20, 10), train);
     }
 
     private void awaitAndDrop(ObjectRef<PythonValue> array) {
@@ -96,11 +95,8 @@ record PythonWork(Mobula mobula, PythonProject code, Selection selection, Timing
 
     private static double meanSeconds(Runnable step, double leastSeconds) {
         long start = System.nanoTime();
-        int count = 0;
-        do {
-            step.run();
-            count++;
-        } while (Timing.secondsSince(start) < leastSeconds);
+        int count =
+                Timing.valuesDuring(leastSeconds, () -> Timing.secondsOf(step)).size();
         return Timing.secondsSince(start) / count;
     }
 }

@@ -3,7 +3,7 @@ package io.mobula.bench;
 import static io.mobula.bench.WholeProgram.LARGE_MONTE_CARLO;
 import static io.mobula.bench.WholeProgram.MONTE_CARLO;
 
-import io.mobula.bench.Bench.TableMeasurement;
+import io.mobula.bench.Harness.Measurement;
 import io.mobula.bench.ProgramSystem.Launcher;
 import io.mobula.bench.Results.Role;
 import java.io.File;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Times whole programs that do real work. The systems take turns, and each must print their results. */
-record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard) {
+record RealPrograms(Harness bench, Folders folders) {
     static final String PREFIX = "real";
     static final List<Benchmark> ALL = WholeProgram.benchmarksOf(WholeProgram.REAL);
 
@@ -33,18 +33,18 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
         return peer == Peer.RAY ? IN_PYTHON : List.of();
     }
 
-    TableMeasurement install(Section section) throws IOException, InterruptedException {
-        PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
-        if (options.python().isEmpty()) ray.installAlso("cloudpickle", "xgboost-cpu");
+    Measurement install() throws IOException, InterruptedException {
+        Bench.Options options = bench.options();
+        PythonPeer ray = bench.python(Peer.RAY, "cloudpickle", "xgboost-cpu");
         copyScripts(folders);
         var systems = new ArrayList<>(List.of(plain(ray.python()), mobula(ray.python())));
         if (options.earlier().isPresent()) systems.add(earlier(options.earlier().get(), ray.python()));
-        for (Peer peer : section.peers()) systems.add(peer(peer, ray));
+        for (Peer peer : bench.section().peers()) systems.add(peer(peer, ray));
         var printed = new PrintedResults();
         List<ProgramTimer> timers = systems.stream()
-                .map(system -> new ProgramTimer(system, options.timing(), guard, printed))
+                .map(system -> new ProgramTimer(system, options.timing(), bench.guard(), printed))
                 .toList();
-        return new ProgramRounds(timers, WholeProgram.REAL, section.benchmarks(), options.rounds())::run;
+        return new ProgramRounds(timers, WholeProgram.REAL, bench.section().benchmarks(), options.rounds())::run;
     }
 
     /** Within the clone, Mobula would take the requirements of its own {@code pyproject.toml} for the scripts. */
@@ -96,9 +96,7 @@ record RealPrograms(Bench.Options options, Folders folders, ShutdownGuard guard)
     }
 
     private ProgramSystem peer(Peer peer, PythonPeer ray) throws IOException, InterruptedException {
-        ProgramSystem whole = peer.isJava()
-                ? JavaPeer.install(peer, folders, System.err::println).wholePrograms()
-                : ProgramSystem.ray(ray);
+        ProgramSystem whole = ProgramSystem.of(peer, bench);
         Launcher launcher = peer.isJava() ? whole.launcher() : withScript(whole, ray.python(), "on_ray.py", folders);
         return new ProgramSystem(whole.name(), whole.role(), of(peer), whole.warmUp(), whole.server(), launcher);
     }

@@ -15,11 +15,11 @@ import java.util.List;
 
 /** Measures a refresh of many partitions whose step does nothing. The cluster is new, and has one node. */
 final class RefreshTimes {
-    private static final Benchmark MISSING = new Benchmark(
-            "refresh of 1,000 partitions", Unit.SECONDS, "all are missing; each gets a run with one empty step");
+    private static final Benchmark MISSING =
+            Benchmark.seconds("refresh of 1,000 partitions", "all are missing; each gets a run with one empty step");
     private static final Benchmark FRESH =
-            new Benchmark("refresh of 1,000 partitions, all fresh", Unit.MILLISECONDS, "the same once more");
-    static final List<Benchmark> ALL = List.of(MISSING, FRESH);
+            Benchmark.millis("refresh of 1,000 partitions, all fresh", "the same once more");
+    static final Part PART = new Part(List.of(MISSING, FRESH), (_, results) -> measure(results));
 
     /** A class of its own, so that nodes need not initialise the list of benchmarks. */
     private static final class Work {
@@ -37,12 +37,12 @@ final class RefreshTimes {
 
     private RefreshTimes() {}
 
-    static void measure(Results results) throws IOException, InterruptedException {
+    private static void measure(Results results) throws IOException, InterruptedException {
         try (LocalCluster cluster = LocalCluster.startControlNodes(1, 2);
                 Mobula mobula = Mobula.connect(cluster.options())) {
             Workflows.on(mobula).register(Work.LOAD);
-            results.add(MISSING.name(), refreshMillis(mobula, Work.DAYS) / 1e3);
-            results.add(FRESH.name(), refreshMillis(mobula, 0));
+            results.add(MISSING, refreshMillis(mobula, Work.DAYS) / 1e3);
+            results.add(FRESH, refreshMillis(mobula, 0));
         }
     }
 

@@ -5,11 +5,11 @@ import static io.mobula.bench.RemoteSystem.EMBEDDED;
 import static io.mobula.bench.RemoteSystem.PLAIN;
 import static io.mobula.bench.RemoteSystem.RAY;
 
+import io.mobula.bench.Harness.Measurement;
 import io.mobula.bench.Results.Role;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Measures {@code remote_functions.py} on several systems, in the interpreter of Ray. The systems take turns, so that a
- * slow minute of the machine does not fall on one of them. Each turn starts and ends all processes of its system.
+ * Measures {@code remote_functions.py} on several systems, in the interpreter of Ray. The systems take turns. Each turn starts and ends all processes of its system.
  */
-record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, PythonPeer ray) {
+record RemoteRuns(Harness bench, PythonPeer ray) {
     static final String PREFIX = "remote";
 
     /** The program gives the other systems as many. */
@@ -57,7 +56,7 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, P
     /** @param word begins the line in which a program prints the row's seconds */
     record Row(String word, Benchmark benchmark, Set<RemoteSystem> systems) {
         Row(String word, String name, String description, Set<RemoteSystem> systems) {
-            this(word, new Benchmark(PREFIX + ": " + name, Unit.SECONDS, description), systems);
+            this(word, Benchmark.seconds(PREFIX + ": " + name, description), systems);
         }
     }
 
@@ -73,44 +72,31 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, P
                 .toList();
     }
 
-    static Bench.TableMeasurement install(Bench.Options options, Folders folders, ShutdownGuard guard)
-            throws IOException, InterruptedException {
-        PythonPeer ray = PythonPeer.find(Peer.RAY, options.python(), folders);
-        if (options.python().isEmpty()) ray.installAlso("cloudpickle");
-        return new RemoteRuns(options, folders, guard, ray)::measure;
+    static Measurement install(Harness bench) throws IOException, InterruptedException {
+        var runs = new RemoteRuns(bench, bench.python(Peer.RAY, "cloudpickle"));
+        Plan plan = bench.options().remote();
+        return bench.inTurns(
+                plan.systems.stream()
+                        .filter(system ->
+                                !rowsOf(system, bench.options().selection()).isEmpty())
+                        .map(runs::column)
+                        .toList(),
+                plan.rounds);
     }
 
-    private List<Results> measure() throws InterruptedException {
-        Map<RemoteSystem, Results> columns = new EnumMap<>(RemoteSystem.class);
-        for (RemoteSystem system : options.remote().systems())
-            if (!rowsOf(system, options.selection()).isEmpty()) columns.put(system, column(system));
-        for (int round = 1; round <= options.remote().rounds(); round++) {
-            for (var column : columns.entrySet()) {
-                try {
-                    turn(column.getKey(), column.getValue());
-                } catch (IOException e) {
-                    guard.check();
-                    column.getValue().failed("round " + round, e);
-                }
-                column.getValue().endLine();
-            }
-        }
-        return List.copyOf(columns.values());
-    }
-
-    private Results column(RemoteSystem system) {
+    private Harness.Column column(RemoteSystem system) {
+        List<Part> turn = List.of(new Part(ALL, (_, results) -> turn(system, results)));
         return switch (system) {
-            case EMBEDDED -> new Results("Mobula, embedded", Role.MOBULA, System.err);
-            case CLUSTER -> new Results("Mobula, cluster", Role.MOBULA, System.err);
-            case RAY -> new Results(ray.name(), Role.PEER, System.err);
-            case PLAIN -> new Results("plain Python", Role.LIMIT, System.err);
+            case EMBEDDED -> new Harness.Column("Mobula, embedded", Role.MOBULA, turn);
+            case CLUSTER -> new Harness.Column("Mobula, cluster", Role.MOBULA, turn);
+            case RAY -> new Harness.Column(ray.name(), Role.PEER, turn);
+            case PLAIN -> new Harness.Column("plain Python", Role.LIMIT, turn);
         };
     }
 
     private void turn(RemoteSystem system, Results results) throws IOException, InterruptedException {
-        guard.check();
         if (system != CLUSTER) {
-            String folder = folders.work().resolve("mobula-folder").toString();
+            String folder = bench.folders().work().resolve("mobula-folder").toString();
             runPrograms(system, Map.of("MOBULA_DIR", folder), results);
             return;
         }
@@ -122,22 +108,18 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, P
 
     private void runPrograms(RemoteSystem system, Map<String, String> environment, Results results)
             throws IOException, InterruptedException {
-        List<Row> chosen = rowsOf(system, options.selection());
+        List<Row> chosen = rowsOf(system, bench.options().selection());
         List<Row> rows = chosen.stream().filter(OF_ONE_RUN::contains).toList();
-        try {
-            if (!rows.isEmpty())
-                try (ChildProcess program = start(system, rows, environment)) {
-                    for (Row row : rows) results.add(row.benchmark.name(), seconds(program, row));
-                    program.finish();
-                }
-            if (chosen.contains(FIRST)) {
-                double _ = firstResult(system, environment); // fills the caches of files
-                results.add(FIRST.benchmark.name(), firstResult(system, environment));
+        if (!rows.isEmpty())
+            try (ChildProcess program = start(system, rows, environment)) {
+                for (Row row : rows) results.add(row.benchmark, seconds(program, row));
+                program.finish();
             }
-            if (chosen.stream().anyMatch(EDITS::contains)) edits(environment, results);
-        } catch (IOException e) {
-            throw new IOException(e.getMessage() + " " + log().lastLines(), e);
+        if (chosen.contains(FIRST)) {
+            double _ = firstResult(system, environment); // fills the caches of files
+            results.add(FIRST.benchmark, firstResult(system, environment));
         }
+        if (chosen.stream().anyMatch(EDITS::contains)) edits(environment, results);
     }
 
     private double firstResult(RemoteSystem system, Map<String, String> environment)
@@ -152,10 +134,10 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, P
     }
 
     private void edits(Map<String, String> environment, Results results) throws IOException, InterruptedException {
-        int repeats = options.timing().starts();
+        int repeats = bench.timing().starts();
         try (ChildProcess program = start("edited_workflow.py", List.of(Integer.toString(repeats)), environment)) {
             for (int repeat = 0; repeat < repeats; repeat++)
-                for (Row row : EDITS) results.add(row.benchmark.name(), seconds(program, row));
+                for (Row row : EDITS) results.add(row.benchmark, seconds(program, row));
             program.finish();
         }
     }
@@ -174,17 +156,14 @@ record RemoteRuns(Bench.Options options, Folders folders, ShutdownGuard guard, P
 
     private ChildProcess start(String script, List<String> arguments, Map<String, String> environment)
             throws IOException, InterruptedException {
-        guard.check();
+        bench.guard().check();
         // Without -B, so that Python compiles the package of the clone only once, as pip does for Ray.
         var command = new ArrayList<>(List.of(
-                ray.python().toString(), folders.programs().resolve(script).toString()));
+                ray.python().toString(),
+                bench.folders().programs().resolve(script).toString()));
         command.addAll(arguments);
         var variables = new HashMap<>(environment);
-        variables.put("PYTHONPATH", folders.pythonPackage().toString());
-        return ChildProcess.isolated(command, variables, folders.work(), log());
-    }
-
-    private LogFile log() {
-        return new LogFile(folders.work().resolve("remote.log"));
+        variables.put("PYTHONPATH", bench.folders().pythonPackage().toString());
+        return ChildProcess.isolated(command, variables, bench.folders().work());
     }
 }

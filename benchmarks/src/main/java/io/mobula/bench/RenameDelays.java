@@ -17,12 +17,12 @@ import java.util.List;
 
 /** Measures how soon a file that is renamed into a watched folder starts its run. The cluster has one node. */
 final class RenameDelays {
-    private static final Benchmark MEDIAN = new Benchmark(
-            "triggers, renamed file, median", Unit.MILLISECONDS, "from the rename until the code of its run begins");
+    private static final Benchmark MEDIAN =
+            Benchmark.millis("triggers, renamed file, median", "from the rename until the code of its run begins");
     private static final Benchmark SLOWEST =
-            new Benchmark("triggers, renamed file, slowest", Unit.MILLISECONDS, "of 31, including the first");
+            Benchmark.millis("triggers, renamed file, slowest", "of 31, including the first");
 
-    static final List<Benchmark> ALL = List.of(MEDIAN, SLOWEST);
+    static final Part PART = new Part(List.of(MEDIAN, SLOWEST), (_, results) -> measure(results));
 
     private static final int FILES = 31;
     private static final Duration SETTLE = Duration.ofSeconds(15);
@@ -41,7 +41,7 @@ final class RenameDelays {
     private RenameDelays() {}
 
     /** Another file grows all the time, and must start no run. */
-    static void measure(Results results) throws IOException, InterruptedException {
+    private static void measure(Results results) throws IOException, InterruptedException {
         Path inbox = Files.createTempDirectory("mobula-inbox-");
         try (LocalCluster cluster = LocalCluster.startControlNodes(1, 2);
                 Mobula mobula = Mobula.connect(cluster.options())) {
@@ -56,8 +56,8 @@ final class RenameDelays {
                 }
             }
             Collections.sort(delays);
-            results.add(MEDIAN.name(), delays.get(FILES / 2).doubleValue());
-            results.add(SLOWEST.name(), delays.getLast().doubleValue());
+            results.add(MEDIAN, delays.get(FILES / 2).doubleValue());
+            results.add(SLOWEST, delays.getLast().doubleValue());
         } finally {
             FileTrees.delete(inbox);
         }

@@ -60,9 +60,8 @@ final class Results {
         return role;
     }
 
-    void add(String name, double value) {
-        Benchmark benchmark =
-                Benchmark.named(name).orElseThrow(() -> new IllegalArgumentException("No benchmark is called " + name));
+    void add(Benchmark benchmark, double value) {
+        String name = benchmark.name();
         values.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
         if (!name.equals(shown)) {
             endLine();
@@ -121,6 +120,6 @@ final class Results {
     void addLine(String line) {
         if (!line.startsWith(SAMPLE_PREFIX)) return;
         List<String> words = Arrays.asList(line.split("\t", -1));
-        add(words.get(1), Double.parseDouble(words.get(2)));
+        add(Section.row(words.get(1)), Double.parseDouble(words.get(2)));
     }
 }

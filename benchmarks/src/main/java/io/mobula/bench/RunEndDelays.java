@@ -22,15 +22,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Measures how soon the end of a run reaches a notification's receiver and a dependent run. The cluster has one node. */
 final class RunEndDelays {
-    private static final Benchmark NOTIFIED = new Benchmark(
-            "triggers, end notified, median",
-            Unit.MILLISECONDS,
-            "from the end of a run until a webhook has its message");
-    private static final Benchmark DEPENDENT = new Benchmark(
-            "triggers, dependent running, median",
-            Unit.MILLISECONDS,
-            "the same until the code of a dependent run begins");
-    static final List<Benchmark> ALL = List.of(NOTIFIED, DEPENDENT);
+    private static final Benchmark NOTIFIED =
+            Benchmark.millis("triggers, end notified, median", "from the end of a run until a webhook has its message");
+    private static final Benchmark DEPENDENT = Benchmark.millis(
+            "triggers, dependent running, median", "the same until the code of a dependent run begins");
+    static final Part PART = new Part(List.of(NOTIFIED, DEPENDENT), (_, results) -> measure(results));
 
     private static final int WARM_UP_RUNS = 5;
     private static final int RUNS = 31;
@@ -45,7 +41,7 @@ final class RunEndDelays {
 
     private RunEndDelays() {}
 
-    static void measure(Results results) throws IOException, InterruptedException {
+    private static void measure(Results results) throws IOException, InterruptedException {
         var arrivals = new LinkedBlockingQueue<Long>();
         var loopback = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
         HttpServer receiver = HttpServer.create(loopback, 0, "/", exchange -> {
@@ -88,11 +84,7 @@ final class RunEndDelays {
             notified.add(arrivedMillis - endMillis);
             dependent.add(begunMillis - endMillis);
         }
-        results.add(NOTIFIED.name(), median(notified));
-        results.add(DEPENDENT.name(), median(dependent));
-    }
-
-    private static double median(List<Long> millis) {
-        return millis.stream().sorted().toList().get(millis.size() / 2);
+        results.add(NOTIFIED, TriggerCosts.percentile(notified, 50));
+        results.add(DEPENDENT, TriggerCosts.percentile(dependent, 50));
     }
 }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -20,9 +19,20 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** Measures many live runs, a run with many steps, and a large result of a step, in an embedded program. */
-public final class RunSizes {
+final class RunSizes {
+    private static final Benchmark START =
+            Benchmark.seconds("large runs: start", "64 threads start 100,000 runs that wait for a signal");
+    private static final Benchmark HEAP =
+            Benchmark.mebibytes("large runs: heap", "after a garbage collection, while they wait");
+    private static final Benchmark RESUME = Benchmark.seconds("large runs: new session", "until all wait again");
+    private static final Benchmark END = Benchmark.seconds("large runs: end", "all are signalled and end");
+    private static final Benchmark MAP = Benchmark.seconds("large runs: map", "of 1,000,000 steps");
+    private static final Benchmark RESULT =
+            Benchmark.seconds("large runs: result", "a step returns 500 MB, and the run reads them");
+    static final List<Benchmark> ROWS = List.of(START, HEAP, RESUME, END, MAP, RESULT);
+
     private static final int THREADS = 64;
-    private static final int MOST_MEGABYTES = 2_000;
+    private static final int QUICK_DIVISOR = 500;
     private static final int WAIT_LIMIT_MINUTES = 10;
     private static final Signal<Integer> GO = Signal.of("go", Integer.class);
 
@@ -42,20 +52,13 @@ public final class RunSizes {
 
     private RunSizes() {}
 
+    /** @param arguments a {@link Selection} and a {@link Timing} */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        if (arguments.length != 3
-                || !Arrays.stream(arguments).allMatch(size -> size.matches("\\d{1,9}"))
-                || Integer.parseInt(arguments[2]) > MOST_MEGABYTES) {
-            System.err.println("Usage: RunSizes RUNS STEPS MEGABYTES, such as 100000 1000000 500."
-                    + " A size of 0 skips its part. MEGABYTES is at most " + MOST_MEGABYTES + ".");
-            System.exit(2);
-        }
-        int runs = Integer.parseInt(arguments[0]);
-        int steps = Integer.parseInt(arguments[1]);
-        int megabytes = Integer.parseInt(arguments[2]);
-        if (runs > 0) liveRuns(runs);
-        if (steps > 0) manySteps(steps);
-        if (megabytes > 0) largeResult(megabytes);
+        Selection selection = Selection.parse(arguments[0]);
+        Timing timing = Timing.parse(arguments);
+        if (selection.hasAny(START, HEAP, RESUME, END)) liveRuns(timing.size(100_000, QUICK_DIVISOR));
+        if (selection.hasAny(MAP)) manySteps(timing.size(1_000_000, QUICK_DIVISOR));
+        if (selection.hasAny(RESULT)) largeResult(timing.size(500, QUICK_DIVISOR));
     }
 
     private static void liveRuns(int count) throws IOException, InterruptedException {
@@ -63,17 +66,13 @@ public final class RunSizes {
         try (DiskFolder folder = DiskFolder.create()) {
             try (Mobula mobula = connect(folder)) {
                 Workflows workflows = Workflows.on(mobula);
-                double before = heapMegabytes();
                 long start = System.nanoTime();
                 inThreads(count, i -> ids[i] = workflows.start(WAITING, i).id());
-                awaitArrivals(count);
-                System.out.printf(
-                        Locale.ROOT,
-                        "%,d live runs: started in %.2f s; heap after GC %,.0f MB, before them %,.0f MB%n",
-                        count,
-                        Timing.secondsSince(start),
-                        heapMegabytes(),
-                        before);
+                await(ARRIVALS, count);
+                START.report(Timing.secondsSince(start));
+                System.gc();
+                HEAP.report(
+                        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / (double) (1 << 20));
             }
             ARRIVALS.drainPermits();
             continueRuns(folder, ids);
@@ -86,24 +85,21 @@ public final class RunSizes {
             Workflows workflows = Workflows.on(mobula);
             Run<?>[] runs = new Run<?>[ids.length];
             inThreads(ids.length, i -> runs[i] = workflows.find(WAITING, ids[i]).orElseThrow());
-            awaitArrivals(ids.length);
-            System.out.printf(
-                    Locale.ROOT, "  all wait again in a new session after %.2f s%n", Timing.secondsSince(start));
+            await(ARRIVALS, ids.length);
+            RESUME.report(Timing.secondsSince(start));
             long signalled = System.nanoTime();
             inThreads(ids.length, i -> runs[i].send(GO, 1));
             inThreads(ids.length, i -> {
                 if (!runs[i].result().equals(i + 1)) throw new IllegalStateException(ids[i] + " has a wrong result");
             });
-            System.out.printf(Locale.ROOT, "  all signalled and ended in %.2f s%n", Timing.secondsSince(signalled));
+            END.report(Timing.secondsSince(signalled));
         }
     }
 
     private static void manySteps(int steps) throws IOException {
         try (DiskFolder folder = DiskFolder.create();
                 Mobula mobula = connect(folder)) {
-            double rate = DurableSteps.fanOutRate(Workflows.on(mobula), steps);
-            System.out.printf(
-                    Locale.ROOT, "one run with %,d steps: %.2f s, %,.0f steps/s%n", steps, steps / rate, rate);
+            MAP.report(steps / DurableSteps.fanOutRate(Workflows.on(mobula), steps));
         }
     }
 
@@ -115,11 +111,7 @@ public final class RunSizes {
             long start = System.nanoTime();
             int hash = workflows.start(LARGE, megabytes).result();
             if (hash != expected) throw new IllegalStateException("The large result has changed on its way");
-            System.out.printf(
-                    Locale.ROOT,
-                    "a step result of %,d MB: made, stored and read in %.2f s%n",
-                    megabytes,
-                    Timing.secondsSince(start));
+            RESULT.report(Timing.secondsSince(start));
         }
     }
 
@@ -136,20 +128,15 @@ public final class RunSizes {
         }
     }
 
-    private static void awaitArrivals(int count) throws InterruptedException {
-        if (!ARRIVALS.tryAcquire(count, WAIT_LIMIT_MINUTES, TimeUnit.MINUTES))
+    static void await(Semaphore arrivals, int count) throws InterruptedException {
+        if (!arrivals.tryAcquire(count, WAIT_LIMIT_MINUTES, TimeUnit.MINUTES))
             throw new IllegalStateException(
-                    "Only " + ARRIVALS.availablePermits() + " of " + count + " runs reached their wait");
+                    "Only " + arrivals.availablePermits() + " of " + count + " have reached their wait");
     }
 
     private static byte[] randomBytes(int megabytes) {
         byte[] bytes = new byte[megabytes * 1_000_000];
         new SplittableRandom(1).nextBytes(bytes);
         return bytes;
-    }
-
-    private static double heapMegabytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;
     }
 }

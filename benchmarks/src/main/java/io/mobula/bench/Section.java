@@ -1,35 +1,60 @@
 package io.mobula.bench;
 
+import io.mobula.bench.Harness.Measurement;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One table of the results, with its rows and the peers among its columns. */
 record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
+    @FunctionalInterface
+    interface Installer {
+        Measurement install(Harness bench) throws IOException, InterruptedException;
+    }
+
     enum Kind {
-        PROGRAMS("<!-- figures of mobula bench, whole programs -->"),
-        REAL("<!-- figures of mobula bench, real programs -->"),
-        GROWTH("<!-- figures of mobula bench, growth -->"),
-        RATES("<!-- figures of mobula bench -->"),
-        DURABLE("<!-- figures of mobula bench, durable steps -->"),
-        TABLES("<!-- figures of mobula bench, tables -->"),
-        PYTHON("<!-- figures of mobula bench, python -->"),
-        REMOTE("<!-- figures of mobula bench, remote functions -->"),
-        HOSTS("<!-- figures of mobula bench, hosts -->"),
-        KEYS("<!-- figures of mobula bench, keys -->");
+        PROGRAMS(", whole programs", WholeProgram.BENCHMARKS, ProgramTimer::install),
+        REAL(", real programs", RealPrograms.ALL, bench -> new RealPrograms(bench, bench.folders()).install()),
+        GROWTH(", growth", GrowthRuns.ALL, bench -> new GrowthRuns(bench)::measure),
+        HOSTS(", hosts", HostRuns.ALL, bench -> new HostRuns(bench)::measure),
+        TABLES(", tables", TableCase.BENCHMARKS, bench -> new TableRuns(bench).install()),
+        PYTHON(", python", PythonRuns.ALL, PythonRuns::install),
+        REMOTE(", remote functions", RemoteRuns.ALL, RemoteRuns::install),
+        KEYS(", keys", KeyRuns.ALL, KeyRuns::install),
+        RATES("", Part.rowsOf(WarmRates.ALL), WarmRates::install),
+        DURABLE(", durable steps", Part.rowsOf(DurableRuns.PARTS), DurableRuns::install);
 
-        private final String marker;
+        private final String title;
 
-        Kind(String marker) {
-            this.marker = marker;
+        @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
+        private final List<Benchmark> rows;
+
+        @SuppressWarnings("ImmutableEnumChecker") // they have no state
+        private final Installer installer;
+
+        Kind(String title, List<Benchmark> rows, Installer installer) {
+            this.title = title;
+            this.rows = rows;
+            this.installer = installer;
         }
 
         /** The line of a Markdown page after which this table stands. */
         String marker() {
-            return marker;
+            return "<!-- figures of mobula bench" + title + " -->";
         }
+
+        Measurement install(Harness bench) throws IOException, InterruptedException {
+            return installer.install(bench);
+        }
+    }
+
+    static Benchmark row(String name) {
+        return Stream.of(Kind.values())
+                .flatMap(kind -> kind.rows.stream())
+                .filter(row -> row.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("No benchmark is called " + name));
     }
 
     /**
@@ -39,73 +64,61 @@ record Section(Kind kind, List<Benchmark> benchmarks, List<Peer> peers) {
      * @throws IllegalArgumentException if no benchmark is selected, or a peer has none
      */
     static List<Section> select(Selection selection, List<Peer> peers) {
-        List<Section> offered = offered(selection, peers);
-        List<Section> selected = offered.stream()
-                .map(section -> new Section(section.kind, selection.of(section.benchmarks), section.peers))
-                .filter(section -> !section.benchmarks.isEmpty())
-                .toList();
+        List<Section> selected = new ArrayList<>();
+        List<String> offered = new ArrayList<>();
+        for (Kind kind : Kind.values()) {
+            List<Benchmark> rows = offered(kind, selection, peers);
+            rows.forEach(row -> offered.add(row.name()));
+            if (!selection.of(rows).isEmpty())
+                selected.add(new Section(
+                        kind,
+                        selection.of(rows),
+                        peers.stream()
+                                .filter(peer -> standsIn(kind, peer, selection))
+                                .toList()));
+        }
         if (selected.isEmpty())
             throw new IllegalArgumentException("no benchmark's name has " + String.join(" or ", selection.patterns())
-                    + " in it. There are: "
-                    + offered.stream()
-                            .flatMap(section -> section.benchmarks.stream())
-                            .map(Benchmark::name)
-                            .collect(Collectors.joining("; ")));
+                    + " in it. There are: " + String.join("; ", offered));
         for (Peer peer : peers)
             if (selected.stream().noneMatch(section -> section.peers.contains(peer)))
                 throw new IllegalArgumentException(peer.word() + " runs none of the benchmarks that --only selects");
         return selected;
     }
 
-    private static List<Section> offered(Selection selection, List<Peer> peers) {
-        List<Section> offered = new ArrayList<>();
-        if (peers.isEmpty() || peers.stream().anyMatch(Peer::isJava) || selection.names(WholeProgram.PREFIX)) {
-            Predicate<Peer> runsOne = peer ->
-                    !selection.of(WholeProgram.benchmarksOf(peer.programs())).isEmpty();
-            offered.add(new Section(
-                    Kind.PROGRAMS,
-                    WholeProgram.BENCHMARKS,
-                    peers.stream().filter(runsOne).toList()));
-        }
-        if (selection.names(RealPrograms.PREFIX)) {
-            Predicate<Peer> runsOne = peer -> !selection
-                    .of(WholeProgram.benchmarksOf(RealPrograms.of(peer)))
-                    .isEmpty();
-            offered.add(new Section(
-                    Kind.REAL, RealPrograms.ALL, peers.stream().filter(runsOne).toList()));
-        }
-        if (selection.names(GrowthRuns.PREFIX)) offered.add(new Section(Kind.GROWTH, GrowthRuns.ALL, List.of()));
-        if (selection.names(HostRuns.PREFIX)) offered.add(new Section(Kind.HOSTS, HostRuns.ALL, List.of()));
-        boolean tables = selection.names(TableCase.PREFIX) || peers.contains(Peer.DAFT) || peers.contains(Peer.DUCKDB);
-        if (tables)
-            offered.add(new Section(
-                    Kind.TABLES,
-                    TableCase.BENCHMARKS,
-                    peers.stream().filter(Peer::hasTables).toList()));
-        if (selection.names(PythonRuns.PREFIX))
-            offered.add(new Section(
-                    Kind.PYTHON,
-                    PythonRuns.ALL,
-                    peers.stream().filter(Peer.RAY::equals).toList()));
-        if (selection.names(RemoteRuns.PREFIX))
-            offered.add(new Section(
-                    Kind.REMOTE,
-                    RemoteRuns.ALL,
-                    peers.stream().filter(Peer.RAY::equals).toList()));
-        if (selection.names(KeyRuns.PREFIX) || peers.contains(Peer.PEKKO))
-            offered.add(new Section(
-                    Kind.KEYS,
-                    KeyRuns.ALL,
-                    peers.stream().filter(Peer.PEKKO::equals).toList()));
-        if (peers.isEmpty() || (peers.contains(Peer.RAY) && !tables)) {
-            Stream<Benchmark> rates = Stream.concat(
-                    (peers.isEmpty() ? Benchmark.ALL : Benchmark.BESIDE_RAY).stream(),
-                    selection.names(EmbeddingService.PREFIX) ? EmbeddingService.ALL.stream() : Stream.empty());
-            if (selection.names(ServerReplicas.PREFIX)) rates = Stream.concat(rates, ServerReplicas.ALL.stream());
-            offered.add(new Section(Kind.RATES, rates.toList(), peers.isEmpty() ? List.of() : List.of(Peer.RAY)));
-        }
-        List<Peer> durable = peers.stream().filter(Peer::hasDurableSteps).toList();
-        if (!durable.isEmpty()) offered.add(new Section(Kind.DURABLE, Benchmark.DURABLE, durable));
-        return offered;
+    private static List<Benchmark> offered(Kind kind, Selection selection, List<Peer> peers) {
+        boolean isNamed = selection.names(kind.rows.getFirst());
+        boolean isOffered = switch (kind) {
+            case PROGRAMS -> isNamed || peers.isEmpty() || peers.stream().anyMatch(Peer::isJava);
+            case REAL, GROWTH, HOSTS, PYTHON, REMOTE -> isNamed;
+            case TABLES -> isNamed || peers.contains(Peer.DAFT) || peers.contains(Peer.DUCKDB);
+            case KEYS -> isNamed || peers.contains(Peer.PEKKO);
+            case RATES ->
+                peers.isEmpty()
+                        || (peers.contains(Peer.RAY)
+                                && offered(Kind.TABLES, selection, peers).isEmpty());
+            case DURABLE -> peers.stream().anyMatch(Peer::hasDurableSteps);
+        };
+        if (!isOffered) return List.of();
+        if (kind != Kind.RATES) return kind.rows;
+        return Stream.concat(
+                        Part.rowsOf(peers.isEmpty() ? WarmRates.USUAL : WarmRates.BESIDE_RAY).stream(),
+                        Part.rowsOf(peers.isEmpty() ? WarmRates.ON_REQUEST : WarmRates.WITH_DOWNLOADS).stream()
+                                .filter(selection::names))
+                .toList();
+    }
+
+    private static boolean standsIn(Kind kind, Peer peer, Selection selection) {
+        return switch (kind) {
+            case PROGRAMS ->
+                !selection.of(WholeProgram.benchmarksOf(peer.programs())).isEmpty();
+            case REAL ->
+                !selection.of(WholeProgram.benchmarksOf(RealPrograms.of(peer))).isEmpty();
+            case GROWTH, HOSTS -> false;
+            case TABLES -> peer.hasTables();
+            case PYTHON, REMOTE, RATES -> peer == Peer.RAY;
+            case KEYS -> peer == Peer.PEKKO;
+            case DURABLE -> peer.hasDurableSteps();
+        };
     }
 }

@@ -21,10 +21,15 @@ record Selection(List<String> patterns) {
                 || patterns.stream().anyMatch(pattern -> lower.contains(pattern.toLowerCase(Locale.ROOT)));
     }
 
-    /** Whether a pattern begins with this word, and so asks for a group of benchmarks by its name. */
-    boolean names(String group) {
+    boolean hasAny(Benchmark... benchmarks) {
+        return !of(List.of(benchmarks)).isEmpty();
+    }
+
+    /** Whether a pattern begins with the first word of this benchmark's name. */
+    boolean names(Benchmark benchmark) {
+        String word = benchmark.name().split("\\W", 2)[0];
         return patterns.stream()
-                .anyMatch(pattern -> pattern.toLowerCase(Locale.ROOT).startsWith(group));
+                .anyMatch(pattern -> pattern.toLowerCase(Locale.ROOT).startsWith(word));
     }
 
     List<Benchmark> of(List<Benchmark> all) {

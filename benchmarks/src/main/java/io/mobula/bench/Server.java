@@ -20,6 +20,9 @@ record Server(String address, Map<String, String> environment, Closeable process
     /** The words that the servers in {@code benchmarks/programs} print when they accept programs. */
     static final String READY = "The server is ready";
 
+    /** For a system without a server. */
+    static final Server NONE = new Server("", Map.of(), () -> {});
+
     private static final Duration START_LIMIT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -49,16 +52,17 @@ record Server(String address, Map<String, String> environment, Closeable process
             throws IOException, InterruptedException {
         List<String> watched = new ArrayList<>(List.of("sh", "-c", UNTIL_INPUT_ENDS, "sh"));
         watched.addAll(command);
-        var log = new LogFile(folder.resolve("server.log"));
-        ChildProcess server = ChildProcess.isolated(watched, environment, folder, log);
+        ChildProcess server = ChildProcess.isolated(watched, environment, folder);
         try {
             for (long start = System.nanoTime(); System.nanoTime() - start < START_LIMIT.toNanos(); ) {
-                Optional<String> line = log.lineWith(readyText);
+                Optional<String> line = server.errors().stream()
+                        .filter(each -> each.contains(readyText))
+                        .findFirst();
                 if (line.isPresent()) return new Ready(line.get(), environment, server::close);
                 if (!server.process().isAlive()) break;
                 Thread.sleep(POLL_INTERVAL);
             }
-            throw new IOException("The server has not started. " + log.lastLines());
+            throw server.failure("The server has not started.");
         } catch (IOException | InterruptedException e) {
             server.close();
             throw e;

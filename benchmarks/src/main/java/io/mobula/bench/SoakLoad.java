@@ -92,10 +92,8 @@ final class SoakLoad implements Soak.Load {
                 "programs",
                 Duration.ofMinutes(1),
                 () -> undisturbed(() -> {
-                    try (ChildProcess program =
-                            ChildProcess.plain(ShortProgram.class.getName(), cluster.environment())) {
-                        program.finish();
-                    }
+                    ChildProcess.plain(ShortProgram.class.getName(), cluster.environment())
+                            .finish();
                     Thread.sleep(EXECUTOR_END);
                 }));
     }

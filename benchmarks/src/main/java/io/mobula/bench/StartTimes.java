@@ -1,5 +1,7 @@
 package io.mobula.bench;
 
+import io.mobula.api.ActorFactory;
+import io.mobula.api.Task;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,16 +15,29 @@ import java.util.stream.Stream;
 record StartTimes(String folder) {
     private static final String END = "end";
 
+    /** A task that records each of its starts, and waits for the {@link #end}. */
+    Task<Integer> task() {
+        return () -> {
+            recordStart("task");
+            while (!Files.exists(Path.of(folder, END))) TimeUnit.MILLISECONDS.sleep(5);
+            return 1;
+        };
+    }
+
+    /** An actor that records each of its starts. */
+    ActorFactory<StartTimes> actor() {
+        return () -> {
+            recordStart("actor");
+            return this;
+        };
+    }
+
     /** Records that the named task or actor has started in this process now. */
-    void recordStart(String name) throws IOException {
+    private void recordStart(String name) throws IOException {
         long now = System.nanoTime();
         Path draft = Files.createTempFile(Path.of(folder), "draft", "");
         Files.writeString(draft, Long.toString(now));
         Files.move(draft, Path.of(folder, name + "-" + ProcessHandle.current().pid()), StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    void awaitEnd() throws InterruptedException {
-        while (!Files.exists(Path.of(folder, END))) TimeUnit.MILLISECONDS.sleep(5);
     }
 
     void end() throws IOException {

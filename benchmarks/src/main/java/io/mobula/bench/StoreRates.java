@@ -25,15 +25,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
- * Compares a node's object store with the limits of the hardware: puts and gets with a copy in the heap, and spilling with writing and reading files directly.
- *
- * <p>{@code java … io.mobula.bench.StoreRates [FOLDER]} spills to this folder. With the right to drop the system's file cache, it also measures the disk itself. {@code -Dmobula.trials=N} sets the number of trials, which should be odd.
+ * Compares the spilling of an object store with writing and reading files directly. With the right to drop the system's file cache, it also measures the disk itself.
+ * Arguments: a {@link Selection} and a {@link Timing}.
  */
-public final class StoreRates {
+final class StoreRates {
+    private static final Rows CACHE = Rows.of("the file cache");
+    private static final Rows DISK = Rows.of("the disk");
+    static final List<Benchmark> ROWS = Stream.of(CACHE, DISK)
+            .flatMap(rows -> Stream.of(rows.spill, rows.write, rows.readBack, rows.read))
+            .toList();
+
+    private record Rows(Benchmark spill, Benchmark write, Benchmark readBack, Benchmark read) {
+        static Rows of(String place) {
+            return new Rows(
+                    Benchmark.gigabytes("store: spill to " + place, "objects of 10 MB, with the copies of their puts"),
+                    Benchmark.gigabytes("store: plain files to " + place, "each from its own memory"),
+                    Benchmark.gigabytes("store: read from " + place, "those objects, with their checks"),
+                    Benchmark.gigabytes("store: plain files from " + place, "each into its own memory"));
+        }
+    }
+
     private static final int OBJECT_BYTES = 10_000_000;
-    private static final int TRIALS = Integer.getInteger("mobula.trials", 5);
 
     /** Capacity of the arena. */
     private static final long MEMORY_BYTES = 512L << 20;
@@ -41,16 +56,13 @@ public final class StoreRates {
     /** Number of objects in a trial of spilling. More than half of them do not fit into the arena. */
     private static final int OBJECTS = 120;
 
-    private static final int ROUNDS = 40;
-    private static final double GB = 1e9;
-
     private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
 
     private final byte[] value = new byte[OBJECT_BYTES];
-    private final byte[] target = new byte[OBJECT_BYTES];
     private final Path folder;
     private long lastKey;
     private boolean cached = true;
+    private boolean isWarm;
 
     private StoreRates(Path folder) {
         this.folder = folder;
@@ -58,83 +70,34 @@ public final class StoreRates {
     }
 
     public static void main(String[] arguments) throws Exception {
-        Path folder = arguments.length > 0 ? Path.of(arguments[0]) : Files.createTempDirectory("mobula-store-rates");
-        var rates = new StoreRates(folder);
-        System.out.println("GB/s of objects of 10 MB, minimum / median / maximum of " + TRIALS);
-        rates.arena();
-        System.out.println("Files in the system's cache");
-        rates.disk();
-        if (Files.isWritable(DROP_CACHES)) {
-            rates.cached = false;
-            System.out.println("Files on the disk: written until all is there, read after the cache was dropped");
-            rates.disk();
-        }
-    }
-
-    private CopyKey key(long number) {
-        return new CopyKey(new RefKey(new ObjectId(number, number), ProcessId.driver(1), number), 0);
+        var rates = new StoreRates(Path.of(System.getenv("MOBULA_DIR")));
+        rates.measure(CACHE, Timing.parse(arguments));
+        rates.cached = false;
+        if (Files.isWritable(DROP_CACHES)
+                && Selection.parse(arguments[0]).hasAny(DISK.spill, DISK.write, DISK.readBack, DISK.read))
+            rates.measure(DISK, Timing.parse(arguments));
     }
 
     private CopyKey nextKey() {
-        return key(++lastKey);
+        lastKey++;
+        return new CopyKey(new RefKey(new ObjectId(lastKey, lastKey), ProcessId.driver(1), lastKey), 0);
     }
 
-    private ObjectStore open(Optional<SpillFiles> spill) throws Exception {
+    private ObjectStore open() throws Exception {
+        var spill = Optional.of(new SpillFiles(SpillSettings.of(List.of(folder), "bench", Bytes.gibi(64))));
         var memory = ArenaMemory.open(
                 Path.of("/dev/shm"), "bench-" + ProcessHandle.current().pid(), MEMORY_BYTES);
         return new ObjectStore(
                 new StoreSettings(memory, spill, Duration.ofMinutes(5), () -> {}, (_, why) -> System.out.println(why)));
     }
 
-    /** Measures puts into memory that was used before, and gets into one array. */
-    private void arena() throws Exception {
-        var puts = new Trials();
-        var copies = new Trials();
-        var gets = new Trials();
-        try (ObjectStore store = open(Optional.empty())) {
-            for (int trial = -2; trial < TRIALS; trial++) { // the first two warm up
-                copies.measure(trial, (long) ROUNDS * OBJECT_BYTES, () -> {
-                    for (int i = 0; i < ROUNDS; i++) System.arraycopy(value, 0, target, 0, OBJECT_BYTES);
-                });
-                puts.measure(trial, (long) ROUNDS * OBJECT_BYTES, () -> {
-                    for (int i = 0; i < ROUNDS; i++) {
-                        CopyKey key = nextKey();
-                        store.put(key, MemorySegment.ofArray(value), "put");
-                        store.free(key);
-                    }
-                });
-                CopyKey key = nextKey();
-                store.put(key, MemorySegment.ofArray(value), "put");
-                gets.measure(trial, (long) ROUNDS * OBJECT_BYTES, () -> {
-                    for (int i = 0; i < ROUNDS; i++) {
-                        try (Pin pin = store.pin(key).orElseThrow()) {
-                            MemorySegment.ofArray(target).copyFrom(pin.bytes());
-                        }
-                    }
-                });
-                store.free(key);
-            }
-        }
-        copies.print("copy in the heap", copies);
-        puts.print("put, warm pages", copies);
-        gets.print("get into an array", copies);
-    }
-
     /** Measures spilling and reading back, and for comparison the same number of files written and read through a channel. */
-    private void disk() throws Exception {
-        var rawWrites = new Trials();
-        var rawReads = new Trials();
-        var farWrites = new Trials();
-        var farReads = new Trials();
-        var spills = new Trials();
-        var reads = new Trials();
-        MemorySegment one = Arena.ofAuto().allocate(OBJECT_BYTES);
-        MemorySegment many = Arena.ofAuto().allocate((long) written() * OBJECT_BYTES);
-        for (int trial = -1; trial < TRIALS; trial++) {
-            raw(trial, _ -> one, rawWrites, rawReads);
-            raw(trial, i -> many.asSlice(i * (long) OBJECT_BYTES, OBJECT_BYTES), farWrites, farReads);
-            var settings = SpillSettings.of(List.of(folder), "bench", Bytes.gibi(64));
-            try (ObjectStore store = open(Optional.of(new SpillFiles(settings)))) {
+    private void measure(Rows rows, Timing timing) throws Exception {
+        MemorySegment memory = Arena.ofAuto().allocate((long) written() * OBJECT_BYTES);
+        for (int trial = -1; trial < timing.repeats(); trial++) {
+            isWarm = trial >= 0;
+            raw(rows, i -> memory.asSlice(i * (long) OBJECT_BYTES, OBJECT_BYTES));
+            try (ObjectStore store = open()) {
                 var keys = new ArrayList<CopyKey>();
                 for (int i = 0; i < OBJECTS; i++) keys.add(nextKey());
                 touchPages(store);
@@ -144,7 +107,7 @@ public final class StoreRates {
                 for (CopyKey key : keys) store.put(key, MemorySegment.ofArray(value), "put");
                 syncDisk();
                 long nanos = System.nanoTime() - began;
-                spills.add(trial, store.stats().spill().written() - spilledBefore, nanos);
+                report(rows.spill, store.stats().spill().written() - spilledBefore, nanos);
                 dropCache();
                 long before = store.stats().spill().readBack();
                 nanos = 0;
@@ -157,15 +120,13 @@ public final class StoreRates {
                         if (store.stats().spill().readBack() > loaded) nanos += System.nanoTime() - began;
                     }
                 }
-                reads.add(trial, store.stats().spill().readBack() - before, nanos);
+                report(rows.readBack, store.stats().spill().readBack() - before, nanos);
             }
         }
-        rawWrites.print("files written, from one buffer", rawWrites);
-        farWrites.print("files written, each from its own memory", rawWrites);
-        spills.print("spilled, the puts' own copies included", farWrites);
-        rawReads.print("files read, into one buffer", rawReads);
-        farReads.print("files read, each into its own memory", rawReads);
-        reads.print("read back and checked", farReads);
+    }
+
+    private void report(Benchmark row, long bytes, long nanos) {
+        if (isWarm) row.report(bytes / (double) nanos);
     }
 
     /** Writes to all pages of the arena before the measurement. The first write to a page is slow, but happens only once in a node's life. */
@@ -207,7 +168,7 @@ public final class StoreRates {
     }
 
     /** @param memory gives the buffer for each file. A single buffer for all files stays in the CPU's caches, unlike the memory of a store */
-    private void raw(int trial, IntFunction<MemorySegment> memory, Trials writes, Trials reads) throws Exception {
+    private void raw(Rows rows, IntFunction<MemorySegment> memory) throws Exception {
         var files = new ArrayList<Path>();
         int count = written();
         for (int i = 0; i < count; i++) memory.apply(i).copyFrom(MemorySegment.ofArray(value));
@@ -223,7 +184,7 @@ public final class StoreRates {
             }
         }
         syncDisk();
-        writes.add(trial, (long) count * OBJECT_BYTES, System.nanoTime() - began);
+        report(rows.write, (long) count * OBJECT_BYTES, System.nanoTime() - began);
         dropCache();
         began = System.nanoTime();
         for (int i = 0; i < count; i++) {
@@ -232,33 +193,7 @@ public final class StoreRates {
                 while (bytes.hasRemaining() && channel.read(bytes) >= 0) {}
             }
         }
-        reads.add(trial, (long) count * OBJECT_BYTES, System.nanoTime() - began);
+        report(rows.read, (long) count * OBJECT_BYTES, System.nanoTime() - began);
         for (Path file : files) Files.delete(file);
-    }
-
-    /** The rates of one operation in all trials. */
-    private static final class Trials {
-        private final List<Double> rates = new ArrayList<>();
-
-        void measure(int trial, long bytes, Runnable work) {
-            long began = System.nanoTime();
-            work.run();
-            add(trial, bytes, System.nanoTime() - began);
-        }
-
-        void add(int trial, long bytes, long nanos) {
-            if (trial >= 0) rates.add(bytes / (nanos / 1e9) / GB);
-        }
-
-        private double median() {
-            return Results.Spread.of(rates).median();
-        }
-
-        void print(String name, Trials limit) {
-            List<Double> sorted = rates.stream().sorted().toList();
-            System.out.printf(
-                    "%-42s %6.2f / %6.2f / %6.2f   %.2f of its limit%n",
-                    name, sorted.getFirst(), median(), sorted.getLast(), median() / limit.median());
-        }
     }
 }

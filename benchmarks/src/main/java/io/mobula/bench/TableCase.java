@@ -41,7 +41,7 @@ record TableCase(String job, int millions, Benchmark benchmark) {
 
     private static TableCase of(String job, String title, int millions, String description) {
         String name = PREFIX + ": " + title + ", " + millions + " million rows";
-        return new TableCase(job, millions, new Benchmark(name, Unit.SECONDS, description));
+        return new TableCase(job, millions, Benchmark.seconds(name, description));
     }
 
     boolean isAmong(List<Benchmark> selected) {

@@ -1,6 +1,6 @@
 package io.mobula.bench;
 
-import io.mobula.bench.Bench.Measurement;
+import io.mobula.bench.Harness.Measurement;
 import io.mobula.bench.Results.Role;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
@@ -24,11 +24,9 @@ final class TableRuns {
     /** The same ONNX Runtime as in Java. */
     private static final String ONNX_RUNTIME = "onnxruntime==1.26.0";
 
-    private final List<Benchmark> benchmarks;
+    private final Harness bench;
     private final List<TableCase> cases;
-    private final Bench.Options options;
     private final Folders folders;
-    private final ShutdownGuard guard;
     private final TableFiles files;
 
     @FunctionalInterface
@@ -36,46 +34,38 @@ final class TableRuns {
         JobProcess start() throws IOException, InterruptedException;
     }
 
-    TableRuns(List<Benchmark> benchmarks, Bench.Options options, Folders folders, ShutdownGuard guard)
-            throws IOException, InterruptedException {
-        this.benchmarks = benchmarks;
-        this.cases =
-                TableCase.ALL.stream().filter(each -> each.isAmong(benchmarks)).toList();
-        this.options = options;
-        this.folders = folders;
-        this.guard = guard;
+    TableRuns(Harness bench) throws IOException, InterruptedException {
+        this.bench = bench;
+        this.cases = TableCase.ALL.stream()
+                .filter(each -> each.isAmong(bench.section().benchmarks()))
+                .toList();
+        this.folders = bench.folders();
         files = new TableFiles(
-                command(Peer.DUCKDB, python(Peer.DUCKDB, "numpy", "onnx", ONNX_RUNTIME)), folders.work());
+                command(Peer.DUCKDB, bench.python(Peer.DUCKDB, "numpy", "onnx", ONNX_RUNTIME)), folders.work());
     }
 
-    /** Installs the peers, and returns the measurements of Mobula and of each. */
-    List<Measurement> install(List<Peer> peers) throws IOException, InterruptedException {
-        List<Measurement> columns = new ArrayList<>(List.of(mobula()));
-        for (Peer peer : peers) {
-            PythonPeer python = python(peer, peer == Peer.RAY ? "ray[data]" : "numpy", ONNX_RUNTIME);
+    Measurement install() throws IOException, InterruptedException {
+        var columns = new ArrayList<>(List.of(column("Mobula", Role.MOBULA, mobula())));
+        for (Peer peer : bench.section().peers()) {
+            PythonPeer python = bench.python(peer, peer == Peer.RAY ? "ray[data]" : "numpy", ONNX_RUNTIME);
             List<TableCase> own = cases.stream()
                     .filter(each -> peer != Peer.DUCKDB || each.job().equals(TableCase.SQL))
                     .toList();
-            columns.add(() -> {
-                var results = new Results(python.name(), Role.PEER, System.err);
-                measure(own, () -> new JobProcess(command(peer, python), Map.of(), folders.work()), results);
-                return results;
-            });
+            Starter starter = () -> new JobProcess(command(peer, python), Map.of(), folders.work());
+            columns.add(column(python.name(), Role.PEER, (_, results) -> measure(own, starter, results)));
         }
-        return columns;
+        return bench.columns(columns);
     }
 
-    private PythonPeer python(Peer peer, String... more) throws IOException, InterruptedException {
-        PythonPeer python = PythonPeer.find(peer, options.python(), folders);
-        if (options.python().isEmpty()) python.installAlso(more);
-        return python;
+    private static Harness.Column column(String system, Role role, Part.Work work) {
+        return new Harness.Column(system, role, List.of(new Part(TableCase.BENCHMARKS, work)));
     }
 
     private List<String> command(Peer peer, PythonPeer python) {
         return python.command(folders.programs().resolve(peer.word() + "_tables.py"), List.of());
     }
 
-    private Measurement mobula() throws IOException, InterruptedException {
+    private Part.Work mobula() throws IOException, InterruptedException {
         List<Path> libraries = new ArrayList<>(List.of(folders.root().resolve("dist/lib")));
         for (String module : MODULES) {
             ChildProcess.lastLineOf(
@@ -93,14 +83,10 @@ final class TableRuns {
                 "-cp",
                 jar,
                 "Tables");
-        return () -> {
-            var results = new Results("Mobula", Role.MOBULA, System.err);
-            try (LocalCluster cluster = MobulaSystem.cluster()) {
+        return (_, results) -> {
+            try (LocalCluster cluster = LocalCluster.oneNode()) {
                 measure(cases, () -> new JobProcess(command, cluster.environment(), folders.work()), results);
-            } catch (IOException e) {
-                results.failed("cluster", e);
             }
-            return results;
         };
     }
 
@@ -110,27 +96,26 @@ final class TableRuns {
             try (JobProcess program = starter.start()) {
                 for (; next < own.size(); next++) measure(own.get(next), program, results);
             } catch (IOException e) {
-                guard.check();
+                bench.guard().check();
                 Benchmark failed = own.get(Math.min(next, own.size() - 1)).benchmark();
                 if (e instanceof JobProcess.OverLimit && results.role() == Role.PEER)
-                    results.stopped(failed, options.limit());
+                    results.stopped(failed, bench.options().limit());
                 else results.failed(failed.name(), e);
             }
         }
-        results.endLine();
     }
 
     private void measure(TableCase table, JobProcess program, Results results)
             throws IOException, InterruptedException {
-        guard.check();
-        long rows = (long) table.millions() * MILLION / (options.timing().equals(Timing.QUICK) ? QUICK_DIVISOR : 1);
+        bench.guard().check();
+        long rows = bench.timing().size(table.millions() * MILLION, QUICK_DIVISOR);
         Path input = files.input(table, rows);
         Path output = folders.work().resolve("output");
-        Duration limit = options.limit();
+        Duration limit = bench.options().limit();
         Optional<String> loop = Optional.of("plain-loop")
                 .filter(_ -> table.job().equals(TableCase.INFERENCE)
                         && results.role() == Role.MOBULA
-                        && benchmarks.contains(TableCase.SHARE));
+                        && bench.has(TableCase.SHARE));
         FileTrees.delete(output);
         Path small = files.input(table, rows / 10);
         var _ = program.run(table.job(), small, output, limit);
@@ -139,12 +124,12 @@ final class TableRuns {
             var _ = program.run(loop.get(), small, output, limit);
         }
         double total = 0;
-        for (int run = 0; run < options.timing().repeats() && total < REPEAT_SECONDS; run++) {
+        for (int run = 0; run < bench.timing().repeats() && total < REPEAT_SECONDS; run++) {
             double seconds = program.run(table.job(), input, output, limit);
             files.check(table, input, output);
-            results.add(table.benchmark().name(), seconds);
+            results.add(table.benchmark(), seconds);
             if (loop.isPresent())
-                results.add(TableCase.SHARE.name(), 100 * program.run(loop.get(), input, output, limit) / seconds);
+                results.add(TableCase.SHARE, 100 * program.run(loop.get(), input, output, limit) / seconds);
             total += seconds;
         }
     }

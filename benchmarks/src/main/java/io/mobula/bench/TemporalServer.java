@@ -26,6 +26,10 @@ record TemporalServer(Path program, String version) {
             // By default the server reads its queue 20 times a second, so that each step would wait 50 ms.
             "history.transferProcessorMaxPollRPS=10000");
 
+    static TemporalServer find(Folders folders) throws IOException, InterruptedException {
+        return find(System.getenv().getOrDefault("PATH", ""), folders.cache(), System.err::println);
+    }
+
     /** Finds or installs the program, as {@link CondaPackage#find} does. */
     static TemporalServer find(String searchPath, Path cache, Consumer<String> progress)
             throws IOException, InterruptedException {

@@ -17,27 +17,28 @@ import java.util.stream.Stream;
 
 /** Measures how training scales from one worker to two, and how long it stands still after a {@code kill -9}. */
 final class TrainingRuns {
-    private static final Benchmark ONE = new Benchmark("train, 1 worker", Unit.PER_SECOND, "row learned");
-    private static final Benchmark TWO = new Benchmark("train, 2 workers", Unit.PER_SECOND, "the same on two nodes");
+    private static final Benchmark ONE = Benchmark.rate("train, 1 worker", "row learned");
+    private static final Benchmark TWO = Benchmark.rate("train, 2 workers", "the same on two nodes");
     private static final Benchmark SPEED_UP = new Benchmark("train, speed-up", Unit.TIMES, "2 workers against 1");
-    private static final Benchmark PROCESS = new Benchmark(
-            "train, killed process", Unit.SECONDS, "from the kill until a new group of 2 has finished a step");
+    private static final Benchmark PROCESS =
+            Benchmark.seconds("train, killed process", "from the kill until a new group of 2 has finished a step");
     private static final Benchmark NODE =
-            new Benchmark("train, killed node", Unit.SECONDS, "the same with the node and its processes");
-    private static final Benchmark ELASTIC = new Benchmark(
-            "train, killed node, elastic", Unit.SECONDS, "the same without a third node, until 1 worker goes on");
-    static final List<Benchmark> ALL = List.of(ONE, TWO, SPEED_UP, PROCESS, NODE, ELASTIC);
+            Benchmark.seconds("train, killed node", "the same with the node and its processes");
+    private static final Benchmark ELASTIC =
+            Benchmark.seconds("train, killed node, elastic", "the same without a third node, until 1 worker goes on");
+    static final List<Part> PARTS = List.of(
+            new Part(List.of(ONE, TWO, SPEED_UP), (bench, results) -> scaling(bench.timing(), results)),
+            kills(PROCESS),
+            kills(NODE),
+            kills(ELASTIC));
 
     private static final int PATIENCE_SECONDS = 120;
 
     private TrainingRuns() {}
 
-    static void measure(List<Benchmark> chosen, Timing timing, Results results)
-            throws IOException, InterruptedException {
-        if (Stream.of(ONE, TWO, SPEED_UP).anyMatch(chosen::contains)) scaling(timing, results);
-        for (Benchmark kill : List.of(PROCESS, NODE, ELASTIC))
-            for (int i = 0; i < timing.starts() && chosen.contains(kill); i++)
-                results.add(kill.name(), secondsAfterKill(kill, timing));
+    private static Part kills(Benchmark kill) {
+        return new Part(List.of(kill), (bench, results) -> results.add(kill, secondsAfterKill(kill, bench.timing())))
+                .repeated();
     }
 
     /** The sizes take turns, so that both meet the same state of the machine. The first round is the warm-up. */
@@ -51,9 +52,9 @@ final class TrainingRuns {
                 one[i] = rowsPerSecond(mobula, 1, 2 * timing.seconds());
                 two[i] = rowsPerSecond(mobula, 2, 2 * timing.seconds());
             }
-            for (double rate : one) results.add(ONE.name(), rate);
-            for (double rate : two) results.add(TWO.name(), rate);
-            for (int i = 0; i < one.length; i++) results.add(SPEED_UP.name(), two[i] / one[i]);
+            for (double rate : one) results.add(ONE, rate);
+            for (double rate : two) results.add(TWO, rate);
+            for (int i = 0; i < one.length; i++) results.add(SPEED_UP, two[i] / one[i]);
         }
     }
 

@@ -24,40 +24,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Measures how soon a webhook starts its run, and what many triggers cost while none fires. The cluster has one node. */
 final class TriggerCosts {
-    private static final Benchmark STORED = new Benchmark(
-            "triggers, webhook stored, p99",
-            Unit.MILLISECONDS,
-            "300 in 20 s, until the answer that the run is on disk");
+    private static final Benchmark STORED =
+            Benchmark.millis("triggers, webhook stored, p99", "300 in 20 s, until the answer that the run is on disk");
     private static final Benchmark MEDIAN =
-            new Benchmark("triggers, webhook running, median", Unit.MILLISECONDS, "the same until its first task runs");
-    private static final Benchmark RUNNING =
-            new Benchmark("triggers, webhook running, p99", Unit.MILLISECONDS, "the same");
-    private static final Benchmark FIRST = new Benchmark(
-            "triggers, webhook running, first",
-            Unit.MILLISECONDS,
-            "one request before those, to processes that are new");
-    private static final Benchmark COMMAND_MEDIAN = new Benchmark(
-            "triggers, webhook to command, median",
-            Unit.MILLISECONDS,
-            "300 in 20 s, until the program of its first step runs");
-    private static final Benchmark COMMAND =
-            new Benchmark("triggers, webhook to command, p99", Unit.MILLISECONDS, "the same");
-    private static final Benchmark NONE = new Benchmark(
-            "triggers, idle CPU without", Unit.MILLISECONDS, "for each second, in all processes of the cluster");
-    private static final Benchmark MANY = new Benchmark(
-            "triggers, idle CPU with 10,000", Unit.MILLISECONDS, "the same with schedules that are not due");
-    static final List<Benchmark> ALL = Stream.of(
-                    List.of(STORED, MEDIAN, RUNNING, FIRST, COMMAND_MEDIAN, COMMAND),
-                    RunEndDelays.ALL,
-                    RenameDelays.ALL,
-                    List.of(NONE, MANY))
-            .flatMap(List::stream)
-            .toList();
+            Benchmark.millis("triggers, webhook running, median", "the same until its first task runs");
+    private static final Benchmark RUNNING = Benchmark.millis("triggers, webhook running, p99", "the same");
+    private static final Benchmark FIRST =
+            Benchmark.millis("triggers, webhook running, first", "one request before those, to processes that are new");
+    private static final Benchmark COMMAND_MEDIAN = Benchmark.millis(
+            "triggers, webhook to command, median", "300 in 20 s, until the program of its first step runs");
+    private static final Benchmark COMMAND = Benchmark.millis("triggers, webhook to command, p99", "the same");
+    private static final Benchmark NONE =
+            Benchmark.millis("triggers, idle CPU without", "for each second, in all processes of the cluster");
+    private static final Benchmark MANY =
+            Benchmark.millis("triggers, idle CPU with 10,000", "the same with schedules that are not due");
+    static final List<Part> PARTS = List.of(
+            new Part(List.of(STORED, MEDIAN, RUNNING, FIRST), (_, results) -> toTask(results)),
+            new Part(List.of(COMMAND_MEDIAN, COMMAND), (_, results) -> toCommand(results)),
+            RunEndDelays.PART,
+            RenameDelays.PART,
+            new Part(List.of(NONE, MANY), (_, results) -> idle(results)));
 
     private static final int REQUESTS = 300;
     private static final Duration SPAN = Duration.ofSeconds(20);
@@ -91,22 +81,18 @@ final class TriggerCosts {
 
     private TriggerCosts() {}
 
-    static void measure(List<Benchmark> chosen, Results results) throws IOException, InterruptedException {
-        if (Stream.of(STORED, MEDIAN, RUNNING, FIRST).anyMatch(chosen::contains)) {
-            Delays delays = webhooks(Work.CLOCK);
-            results.add(FIRST.name(), (double) delays.first());
-            results.add(STORED.name(), percentile(delays.stored(), 99));
-            results.add(MEDIAN.name(), percentile(delays.running(), 50));
-            results.add(RUNNING.name(), percentile(delays.running(), 99));
-        }
-        if (Stream.of(COMMAND_MEDIAN, COMMAND).anyMatch(chosen::contains)) {
-            Delays delays = webhooks(Work.DATE);
-            results.add(COMMAND_MEDIAN.name(), percentile(delays.running(), 50));
-            results.add(COMMAND.name(), percentile(delays.running(), 99));
-        }
-        if (RunEndDelays.ALL.stream().anyMatch(chosen::contains)) RunEndDelays.measure(results);
-        if (RenameDelays.ALL.stream().anyMatch(chosen::contains)) RenameDelays.measure(results);
-        if (Stream.of(NONE, MANY).anyMatch(chosen::contains)) idle(results);
+    private static void toTask(Results results) throws IOException, InterruptedException {
+        Delays delays = webhooks(Work.CLOCK);
+        results.add(FIRST, (double) delays.first());
+        results.add(STORED, percentile(delays.stored(), 99));
+        results.add(MEDIAN, percentile(delays.running(), 50));
+        results.add(RUNNING, percentile(delays.running(), 99));
+    }
+
+    private static void toCommand(Results results) throws IOException, InterruptedException {
+        Delays delays = webhooks(Work.DATE);
+        results.add(COMMAND_MEDIAN, percentile(delays.running(), 50));
+        results.add(COMMAND, percentile(delays.running(), 99));
     }
 
     private static Delays webhooks(Workflow<Order, Long> clock) throws IOException, InterruptedException {
@@ -145,7 +131,7 @@ final class TriggerCosts {
         }
     }
 
-    private static double percentile(List<Long> millis, int percent) {
+    static double percentile(List<Long> millis, int percent) {
         return (double) millis.stream().sorted().toList().get(Math.ceilDiv(millis.size() * percent, 100) - 1);
     }
 
@@ -172,14 +158,14 @@ final class TriggerCosts {
 
     private static void idle(Results results) throws IOException, InterruptedException {
         try (LocalCluster cluster = LocalCluster.startControlNodes(1, 2)) {
-            results.add(NONE.name(), cpuMillisPerSecond(cluster));
+            results.add(NONE, cpuMillisPerSecond(cluster));
             try (Mobula mobula = Mobula.connect(cluster.options())) {
                 Workflows.on(mobula).register(Work.CLOCK);
                 setSchedules(Triggers.on(mobula));
                 if (Triggers.on(mobula).list().size() != TRIGGERS)
                     throw new IOException("Not all triggers were stored");
             }
-            results.add(MANY.name(), cpuMillisPerSecond(cluster));
+            results.add(MANY, cpuMillisPerSecond(cluster));
         }
     }
 

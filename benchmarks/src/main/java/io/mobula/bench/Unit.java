@@ -8,6 +8,7 @@ enum Unit {
     MEGABYTES_PER_SECOND("%s MB/s", Better.MORE),
     GIGABYTES_PER_SECOND("%s GB/s", Better.MORE),
     TIMES("%s times", Better.MORE),
+    COUNT("%s", Better.LESS),
     SECONDS("%s s", Better.LESS),
     MILLISECONDS("%s ms", Better.LESS),
     MEBIBYTES("%s MiB", Better.LESS),

@@ -23,17 +23,12 @@ final class WarmJvms {
         Path home = folder.resolve("warm").toAbsolutePath();
         var environment = new HashMap<>(cluster.environment());
         environment.put("XDG_RUNTIME_DIR", home.toString());
-        var log = new LogFile(folder.resolve("program.log"));
         boolean isWarm = false;
         try {
             Files.createDirectory(home);
-            for (List<String> command : commands) {
-                for (int call = 0; call < CALLS_UNTIL_WARM; call++) {
-                    try (ChildProcess process = ChildProcess.isolated(command, environment, folder, log)) {
-                        var _ = process.finish();
-                    }
-                }
-            }
+            for (List<String> command : commands)
+                for (int call = 0; call < CALLS_UNTIL_WARM; call++)
+                    ChildProcess.isolated(command, environment, folder).finish();
             isWarm = true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

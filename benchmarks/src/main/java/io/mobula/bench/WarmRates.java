@@ -1,188 +1,185 @@
 package io.mobula.bench;
 
-import io.mobula.bench.Bench.Measurement;
+import static io.mobula.bench.Benchmark.gigabytes;
+import static io.mobula.bench.Benchmark.rate;
+
+import io.mobula.bench.Harness.Measurement;
 import io.mobula.bench.Results.Role;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
-/** Measures the rows of a table other than that of the whole programs. Most are rates after a warm-up. */
+/** The table of all rows that have no table of their own. Most are rates after a warm-up. */
 final class WarmRates {
-    private static final int PUT_BYTES = 100_000_000;
-    private static final int PUTS = 10;
-    private static final int TRIALS = 100;
-    private static final int REPORTS = 10;
+    /** Ray's microbenchmarks, under the names and with the units of its {@code ray_perf.py}. */
+    private static final List<Benchmark> MICRO = List.of(
+            rate("single client get calls (Plasma Store)", "get of one stored number"),
+            rate("single client put calls (Plasma Store)", "put of a number"),
+            rate("multi client put calls (Plasma Store)", "put of a number, by 10 tasks"),
+            gigabytes("single client put gigabytes", "puts of 839 MB, counted as 0.8 GB; each is dropped at once"),
+            rate("single client tasks and get batch", "1,000 tasks and their results"),
+            gigabytes("multi client put gigabytes", "10 tasks that make and put 10 arrays of 84 MB each"),
+            rate("single client get object containing 10k refs", "get of a list of 10,000 refs"),
+            rate("single client wait 1k refs", "1,000 tasks, waited for one by one"),
+            rate("single client tasks sync", "task and its result, one at a time"),
+            rate("single client tasks async", "task, 1,000 at once"),
+            rate("multi client tasks async", "task, 10,000 at once by each of 4 actors"),
+            rate("1:1 actor calls sync", "call and its result, one at a time"),
+            rate("1:1 actor calls async", "call, 1,000 at once"),
+            rate("1:1 actor calls concurrent", "call, 1,000 at once to an actor with 16 threads"),
+            rate("1:n actor calls async", "call, 5,000 at once by an actor to each of n"),
+            rate("n:n actor calls async", "call, 5,000 at once by each of 4 tasks to n actors"),
+            rate("n:n actor calls with arg async", "call with a ref, 1,000 at once by n actors to one each"),
+            rate("1:1 async-actor calls sync", "call that answers later, one at a time"),
+            rate("1:1 async-actor calls async", "call that answers later, 1,000 at once"),
+            rate("1:1 async-actor calls with args async", "the same with a number"),
+            rate("1:n async-actor calls async", "call that answers later, 5,000 at once to each of n"),
+            rate("n:n async-actor calls async", "the same by each of 4 tasks to n actors"),
+            rate("placement group create/removal", "group of one bundle, 100 at once"));
 
-    private final List<Benchmark> benchmarks;
-    private final Bench.Options options;
-    private final Folders folders;
-    private final ShutdownGuard guard;
+    private static final List<Benchmark> SWEEP =
+            List.of(Benchmark.seconds("sweep of 100 trials", "trials that only report, 10 times each"));
+    static final Benchmark START =
+            Benchmark.seconds("start to first result", "one node and a program, started from nothing");
+    private static final Benchmark EMBEDDED_START =
+            Benchmark.seconds("start to first result, embedded", "a program without a cluster");
+    private static final Benchmark MEMORY = Benchmark.mebibytes(
+            "memory after first result", "all processes of one node and its program, shared pages counted once");
 
-    WarmRates(List<Benchmark> benchmarks, Bench.Options options, Folders folders, ShutdownGuard guard) {
-        this.benchmarks = benchmarks;
-        this.options = options;
-        this.folders = folders;
-        this.guard = guard;
+    private static final String PUT_BYTES = "100000000";
+    private static final String PUTS = "10";
+    private static final String TRIALS = "100";
+    private static final String REPORTS = "10";
+
+    /** Mobula's side of the table beside Ray. */
+    static final List<Part> BESIDE_RAY = List.of(
+            new Part(MICRO, (bench, results) -> Harness.onNode(MicroBenchmarks.class, results, bench.arguments())),
+            new Part(ActorStarts.ROWS, (_, results) -> Harness.onNode(ActorStarts.class, results)).repeated(),
+            new Part(LargePuts.ROWS, (_, results) -> Harness.onNode(LargePuts.class, results, PUT_BYTES, PUTS))
+                    .repeated(),
+            HttpRuns.REQUESTS,
+            new Part(SWEEP, WarmRates::sweeps),
+            new Part(List.of(START, MEMORY), (_, results) -> start(results)).repeated(),
+            new Part(List.of(EMBEDDED_START), (_, results) -> startEmbedded(results)).repeated());
+
+    /** The parts that run without {@code --only}. */
+    static final List<Part> USUAL = Stream.of(
+                    BESIDE_RAY,
+                    List.of(HttpRuns.BATCHES, HttpRuns.KEYS),
+                    TrainingRuns.PARTS,
+                    TriggerCosts.PARTS,
+                    List.of(ApplyTimes.PART, RefreshTimes.PART, NewFiles.PART, IdleCluster.PART),
+                    JournalWrites.PARTS,
+                    List.of(ContinuedRuns.PART),
+                    DurableRuns.PARTS)
+            .flatMap(List::stream)
+            .toList();
+
+    /** The parts beside Ray that download something. A pattern must begin with the first word of their rows. */
+    static final List<Part> WITH_DOWNLOADS = Stream.concat(
+                    EmbeddingService.PARTS.stream(), Stream.of(ServerReplicas.PART))
+            .toList();
+
+    /** Those, and the parts that take long, which are selected in the same way. */
+    static final List<Part> ON_REQUEST = Stream.of(
+                    WITH_DOWNLOADS,
+                    List.of(
+                            large(StoreRates.class, StoreRates.ROWS),
+                            new Part(
+                                    RefCosts.ROWS,
+                                    (bench, results) -> Harness.onNode(RefCosts.class, results, bench.arguments())),
+                            large(RunSizes.class, RunSizes.ROWS),
+                            RunRestarts.PART,
+                            large(PoolSizes.class, PoolSizes.ROWS),
+                            large(LargeSweep.class, LargeSweep.ROWS),
+                            ApiTimes.PART,
+                            IdleDrivers.PART,
+                            ControlFailovers.PART),
+                    NodeDeaths.PARTS)
+            .flatMap(List::stream)
+            .toList();
+
+    static final List<Part> ALL =
+            Stream.concat(USUAL.stream(), ON_REQUEST.stream()).toList();
+
+    private WarmRates() {}
+
+    static Measurement install(Harness bench) throws IOException, InterruptedException {
+        var columns = new ArrayList<>(List.of(new Harness.Column("Mobula", Role.MOBULA, ALL)));
+        if (!bench.section().peers().isEmpty()) columns.add(ray(bench.python(Peer.RAY)));
+        return bench.columns(columns);
     }
 
-    /** Installs a peer, and returns its measurement. */
-    Measurement install(Peer peer) throws IOException, InterruptedException {
-        return switch (peer) {
-            case RAY -> {
-                PythonPeer ray = python(peer);
-                yield () -> measureRay(ray);
+    private static Harness.Column ray(PythonPeer ray) {
+        List<Part> parts = List.of(
+                new Part(
+                        MICRO,
+                        (bench, results) -> ray.start(bench.arguments("micro")).measureInto(results)),
+                new Part(ActorStarts.ROWS, (_, results) -> ray.start("actors").measureInto(results)).repeated(),
+                new Part(
+                                LargePuts.ROWS,
+                                (_, results) ->
+                                        ray.start("puts", PUT_BYTES, PUTS).measureInto(results))
+                        .repeated(),
+                HttpRuns.requestsOn(ray),
+                new Part(
+                        SWEEP,
+                        (bench, results) -> ray.start("sweep", TRIALS, REPORTS, rounds(bench))
+                                .measureInto(results)),
+                new Part(List.of(START, MEMORY), (_, results) -> start(ray, results)).repeated(),
+                EmbeddingService.ON_RAY,
+                ServerReplicas.on(ray));
+        return new Harness.Column(ray.name(), Role.PEER, parts);
+    }
+
+    /** Runs a class without a cluster and without flags for its heap. Its Mobula folder is new, and on a disk. */
+    private static Part large(Class<?> main, List<Benchmark> rows) {
+        return new Part(rows, (bench, results) -> {
+            try (DiskFolder folder = DiskFolder.create()) {
+                ChildProcess.plain(main.getName(), folder.asMobulaFolder(), bench.arguments())
+                        .measureInto(results);
             }
-            case DBOS -> durable(DurablePeer.of(python(peer), 200, 1_000));
-            case TEMPORAL -> {
-                String searchPath = System.getenv().getOrDefault("PATH", "");
-                var server = TemporalServer.find(searchPath, folders.cache(), System.err::println);
-                yield durable(DurablePeer.of(python(peer), 100, 300).with(server));
-            }
-            case PREFECT -> durable(DurablePeer.of(python(peer), 100, 100));
-            case LUIGI -> durable(DurablePeer.of(python(peer), 200, 500));
-            case TEMPORAL_JAVA, DBOS_JAVA -> {
-                JavaPeer java = JavaPeer.install(peer, folders, System.err::println);
-                yield durable(java.name(), java::measureSteps);
-            }
-            case HAZELCAST, IGNITE -> throw new IllegalArgumentException(peer.word() + " runs only whole programs");
-            case DAFT, DUCKDB -> throw new IllegalArgumentException(peer.word() + " runs only jobs on tables");
-            case PEKKO -> throw new IllegalArgumentException(peer.word() + " runs only actors by key");
-        };
-    }
-
-    private PythonPeer python(Peer peer) throws IOException, InterruptedException {
-        return PythonPeer.find(peer, options.python(), folders);
-    }
-
-    @FunctionalInterface
-    private interface Steps {
-        void measure(Selection selection, Timing timing, Results results) throws IOException, InterruptedException;
-    }
-
-    private Measurement durable(DurablePeer peer) {
-        return durable(peer.name(), peer::measure);
-    }
-
-    private Measurement durable(String name, Steps steps) {
-        return () -> {
-            var results = new Results(name, Role.PEER, System.err);
-            if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
-                attempt("workflows", results, () -> steps.measure(options.selection(), options.timing(), results));
-            results.endLine();
-            return results;
-        };
-    }
-
-    private Results measureRay(PythonPeer ray) throws InterruptedException {
-        Results theirs = measure(new RaySystem(ray), Role.PEER);
-        if (hasAny(EmbeddingService.ALL))
-            attempt(EmbeddingService.PREFIX, theirs, () -> embeddings(theirs).measureRay(ray, folders.cache()));
-        if (hasAny(ServerReplicas.ALL))
-            attempt(
-                    ServerReplicas.PREFIX,
-                    theirs,
-                    new ServerReplicas(ray, folders, options.timing(), theirs)::measureRay);
-        theirs.endLine();
-        return theirs;
-    }
-
-    private EmbeddingService embeddings(Results results) throws IOException {
-        return new EmbeddingService(options.timing(), this::has, results);
-    }
-
-    Results measureMobula() throws InterruptedException {
-        var mobula = new MobulaSystem("Mobula", folders.programs());
-        Results ours = measure(mobula, Role.MOBULA);
-        part(Benchmark.EMBEDDED_START, ours, () -> {
-            for (int i = 0; i < options.timing().starts(); i++) mobula.startEmbedded(ours);
         });
-        if (hasAny(EmbeddingService.ALL)) {
-            attempt(EmbeddingService.PREFIX, ours, () -> embeddings(ours).measureMobula(folders.root()));
-            attempt("embeddings in Python", ours, () -> embeddings(ours).measurePython(folders));
+    }
+
+    private static String rounds(Harness bench) {
+        return Integer.toString(bench.timing().starts());
+    }
+
+    private static void sweeps(Harness bench, Results results) throws IOException, InterruptedException {
+        String source = bench.folders().programs().resolve("Sweep.java").toString();
+        try (LocalCluster cluster = LocalCluster.oneNode()) {
+            ChildProcess.plain(source, cluster.environment(), TRIALS, REPORTS, rounds(bench))
+                    .measureInto(results);
         }
-        if (hasAny(ServerReplicas.ALL))
-            attempt(
-                    ServerReplicas.PREFIX,
-                    ours,
-                    () -> new ServerReplicas(python(Peer.RAY), folders, options.timing(), ours).measureMobula());
-        if (hasAny(BatchedRequests.ALL))
-            attempt("batching", ours, () -> mobula.batching(benchmarks, options.timing(), ours));
-        if (hasAny(KeyedRequests.ALL))
-            attempt("routing by key", ours, () -> mobula.routingByKey(benchmarks, options.timing(), ours));
-        if (hasAny(TrainingRuns.ALL))
-            attempt("training", ours, () -> TrainingRuns.measure(benchmarks, options.timing(), ours));
-        if (hasAny(PageTimes.ALL)) attempt("pages", ours, () -> PageTimes.measure(ours));
-        if (hasAny(TriggerCosts.ALL)) attempt("triggers", ours, () -> TriggerCosts.measure(benchmarks, ours));
-        if (hasAny(ShortCommands.ALL)) attempt("short commands", ours, () -> ShortCommands.measure(ours));
-        if (hasAny(ApplyTimes.ALL)) attempt("apply", ours, () -> ApplyTimes.measure(ours));
-        if (hasAny(RefreshTimes.ALL)) attempt("refresh", ours, () -> RefreshTimes.measure(ours));
-        if (hasAny(NewFiles.ALL)) attempt("folders", ours, () -> NewFiles.measure(options.timing(), ours));
-        if (hasAny(JournalWrites.ALL))
-            attempt("forced writes", ours, () -> JournalWrites.measure(benchmarks, options.timing(), ours));
-        if (hasAny(ContinuedRuns.ALL))
-            attempt("continued run", ours, () -> ContinuedRuns.measure(folders, options.timing(), ours));
-        if (hasAny(IdleCluster.ALL)) attempt("idle cluster", ours, () -> IdleCluster.measure(folders, ours));
-        if (hasAny(Benchmark.durable(Benchmark.EMBEDDED)))
-            attempt(
-                    "embedded workflows",
-                    ours,
-                    () -> mobula.durableEmbedded(options.selection(), options.timing(), ours));
-        if (hasAny(Benchmark.durable(Benchmark.REPLICATED)))
-            attempt(
-                    "workflows on a cluster",
-                    ours,
-                    () -> mobula.durableReplicated(options.selection(), options.timing(), ours));
-        ours.endLine();
-        return ours;
     }
 
-    private Results measure(MeasuredSystem system, Role role) throws InterruptedException {
-        Timing timing = options.timing();
-        var results = new Results(system.name(), role, System.err);
-        if (hasAny(Benchmark.MICRO))
-            attempt("microbenchmarks", results, () -> system.micro(options.selection(), timing, results));
-        if (hasAny(Benchmark.ACTOR_STARTS))
-            attempt("actor starts", results, () -> {
-                for (int i = 0; i < timing.starts(); i++) system.actorStarts(results);
-            });
-        if (has(Benchmark.FRESH) || has(Benchmark.USED))
-            attempt("large puts", results, () -> {
-                for (int i = 0; i < timing.starts(); i++) system.puts(PUT_BYTES, PUTS, results);
-            });
-        part(Benchmark.REQUESTS, results, () -> system.serving(timing, results));
-        part(Benchmark.SWEEP, results, () -> system.sweeps(TRIALS, REPORTS, timing.starts(), results));
-        if (has(Benchmark.START) || has(Benchmark.MEMORY))
-            attempt(Benchmark.START, results, () -> {
-                for (int i = 0; i < timing.starts(); i++) system.start(results);
-            });
-        results.endLine();
-        return results;
+    private static void start(Results results) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        try (LocalCluster cluster = LocalCluster.oneNode();
+                ChildProcess driver = ChildProcess.plain(FirstResult.class.getName(), cluster.environment())) {
+            driver.lineWith(FirstResult.DONE_LINE);
+            results.add(START, Timing.secondsSince(start));
+            results.add(MEMORY, ProcessMemory.idle(List.of(cluster.process(), driver.process())));
+        }
     }
 
-    private boolean has(String name) {
-        return benchmarks.stream().anyMatch(benchmark -> benchmark.name().equals(name));
+    private static void start(PythonPeer ray, Results results) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        try (ChildProcess program = ray.start("first")) {
+            program.lineWith(FirstResult.DONE_LINE);
+            results.add(START, Timing.secondsSince(start));
+            results.add(MEMORY, ProcessMemory.idle(List.of(program.process())));
+        }
     }
 
-    private boolean hasAny(List<Benchmark> group) {
-        return group.stream().anyMatch(benchmarks::contains);
-    }
-
-    @FunctionalInterface
-    private interface Part {
-        void run() throws IOException, InterruptedException;
-    }
-
-    private void part(String name, Results results, Part part) throws InterruptedException {
-        if (has(name)) attempt(name, results, part);
-    }
-
-    /** Runs one part. Records a failure instead of throwing it, so that the other parts still run. */
-    private void attempt(String name, Results results, Part part) throws InterruptedException {
-        guard.check();
-        try {
-            part.run();
-        } catch (IOException e) {
-            guard.check();
-            results.failed(name, e);
+    private static void startEmbedded(Results results) throws IOException {
+        long start = System.nanoTime();
+        try (ChildProcess driver = ChildProcess.plain(FirstResult.class.getName(), Map.of())) {
+            driver.lineWith(FirstResult.DONE_LINE);
+            results.add(EMBEDDED_START, Timing.secondsSince(start));
         }
     }
 }

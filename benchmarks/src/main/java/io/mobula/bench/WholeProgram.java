@@ -40,8 +40,7 @@ enum WholeProgram {
     static final String PREFIX = "program";
 
     /** The part of {@link #DEPLOYMENT} from its first request to its last answer. */
-    static final Benchmark FIRST_REQUESTS =
-            new Benchmark(PREFIX + ": deployment, only its requests", Unit.PER_SECOND, "");
+    static final Benchmark FIRST_REQUESTS = Benchmark.rate(PREFIX + ": deployment, only its requests", "");
 
     static final List<Benchmark> BENCHMARKS = benchmarksOf(
             Stream.of(values()).filter(program -> !REAL.contains(program)).toList());
@@ -80,6 +79,6 @@ enum WholeProgram {
 
     /** The number of tasks, calls, trials, steps, requests, rounds or trees. */
     int size(Timing timing) {
-        return timing.equals(Timing.QUICK) ? Math.ceilDiv(size, QUICK_DIVISOR) : size;
+        return timing.size(size, QUICK_DIVISOR);
     }
 }

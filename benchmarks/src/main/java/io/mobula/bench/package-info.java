@@ -1,5 +1,5 @@
 /**
- * The benchmarks of {@code mobula bench}, for Mobula and its peers. Also separate programs that measure recovery, actors, placement groups, executor modes, large runs and the object store.
+ * The benchmarks of {@code mobula bench}, for Mobula and its peers. A {@link io.mobula.bench.Section} is a table, and a {@link io.mobula.bench.Part} fills some of its rows for one system.
  *
  * <p>May depend on: api, ml-lib, runtime. Nothing depends on it. The whole programs and those of the peers are in {@code benchmarks/programs}. They are compiled for each run, so the build needs no library of a peer.
  *

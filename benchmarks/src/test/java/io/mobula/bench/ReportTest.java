@@ -30,7 +30,7 @@ class ReportTest {
                 new PrintStream(OutputStream.nullOutputStream()));
         for (double share : new double[] {1, 0.5, 2}) {
             results.addLine("sample\tsingle client tasks sync\t" + rate * share);
-            results.addLine("sample\t" + Benchmark.START + "\t" + seconds * share);
+            results.addLine("sample\t" + WarmRates.START.name() + "\t" + seconds * share);
         }
         results.addLine("a line of a library");
         return results;
@@ -41,7 +41,8 @@ class ReportTest {
     }
 
     private static Report report(Kind kind) {
-        List<Benchmark> wanted = new Selection(List.of("TASKS sync", "to first result")).of(Benchmark.ALL);
+        List<Benchmark> wanted =
+                new Selection(List.of("TASKS sync", "to first result")).of(Part.rowsOf(WarmRates.USUAL));
         return new Report(MACHINE, kind, wanted, List.of(results("Mobula", 20_000, 2), results("Ray 2", 500, 10)));
     }
 

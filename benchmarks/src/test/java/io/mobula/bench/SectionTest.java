@@ -22,14 +22,15 @@ class SectionTest {
         assertEquals(
                 List.of(
                         new Section(Kind.PROGRAMS, WholeProgram.BENCHMARKS, List.of()),
-                        new Section(Kind.RATES, Benchmark.ALL, List.of())),
+                        new Section(Kind.RATES, Part.rowsOf(WarmRates.USUAL), List.of())),
                 sections());
     }
 
     @Test
     void rayAloneSelectsOnlyItsRates() {
         assertEquals(
-                List.of(new Section(Kind.RATES, Benchmark.BESIDE_RAY, List.of(Peer.RAY))), sections("--peer", "ray"));
+                List.of(new Section(Kind.RATES, Part.rowsOf(WarmRates.BESIDE_RAY), List.of(Peer.RAY))),
+                sections("--peer", "ray"));
     }
 
     @Test
@@ -92,7 +93,7 @@ class SectionTest {
     void severalPeersAreMeasuredOnceEachInTheGivenOrder() {
         List<Peer> peers = List.of(Peer.LUIGI, Peer.DBOS, Peer.TEMPORAL, Peer.PREFECT);
         assertEquals(
-                List.of(new Section(Kind.DURABLE, Benchmark.DURABLE, peers)),
+                List.of(new Section(Kind.DURABLE, Part.rowsOf(DurableRuns.PARTS), peers)),
                 sections("--peer", "luigi,dbos", "--peer", "temporal,prefect,luigi"));
     }
 
@@ -102,8 +103,8 @@ class SectionTest {
                 List.of(
                         new Section(
                                 Kind.PROGRAMS, WholeProgram.BENCHMARKS, List.of(Peer.RAY, Peer.IGNITE, Peer.DBOS_JAVA)),
-                        new Section(Kind.RATES, Benchmark.BESIDE_RAY, List.of(Peer.RAY)),
-                        new Section(Kind.DURABLE, Benchmark.DURABLE, List.of(Peer.LUIGI, Peer.DBOS_JAVA))),
+                        new Section(Kind.RATES, Part.rowsOf(WarmRates.BESIDE_RAY), List.of(Peer.RAY)),
+                        new Section(Kind.DURABLE, Part.rowsOf(DurableRuns.PARTS), List.of(Peer.LUIGI, Peer.DBOS_JAVA))),
                 sections("--peer", "ray,luigi,ignite,dbos-java"));
     }
 
@@ -120,8 +121,14 @@ class SectionTest {
     @Test
     void onePatternSelectsOnlyTheDurableSteps() {
         assertEquals(
-                List.of(new Section(Kind.DURABLE, Benchmark.DURABLE, List.of(Peer.DBOS_JAVA))),
+                List.of(new Section(Kind.DURABLE, Part.rowsOf(DurableRuns.PARTS), List.of(Peer.DBOS_JAVA))),
                 sections("--only", "durable", "--peer", "dbos-java"));
+    }
+
+    @Test
+    void longPartsRunOnlyIfAPatternBeginsWithTheirFirstWord() {
+        assertEquals(List.of(new Section(Kind.RATES, RunSizes.ROWS, List.of())), sections("--only", "large runs"));
+        assertThrows(IllegalArgumentException.class, () -> sections("--only", "new session"));
     }
 
     @Test

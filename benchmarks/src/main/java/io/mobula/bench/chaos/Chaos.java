@@ -53,8 +53,7 @@ public final class Chaos {
         try {
             settings = ChaosOptions.parse(arguments);
         } catch (ParameterException | IllegalArgumentException wrong) {
-            System.err.println(wrong.getMessage());
-            System.err.print(ChaosOptions.USAGE);
+            System.err.println(wrong.getMessage() + "\nTry 'mobula bench --help'.");
             System.exit(2);
             return;
         }

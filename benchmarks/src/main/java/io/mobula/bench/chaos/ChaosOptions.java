@@ -6,21 +6,11 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /**
- * Options of the command line of {@link Chaos}.
+ * Options of {@code mobula bench --chaos}.
  *
  * @param losses the percentage of control messages that are dropped
  */
 record ChaosOptions(Duration time, int nodes, long seed, int losses) {
-    static final String USAGE = """
-            Usage: Chaos [--minutes N | --seconds N] [--nodes N] [--seed S] [--losses P]
-
-            Runs tasks, objects and actors on a cluster of its own while nodes are killed and paused and control messages lost, then checks whether anything was lost, doubled or left behind.
-
-              --minutes N  How long the faults last. Default 5.
-              --nodes N    Node processes. Default 3; one of them keeps the control log and is left alone.
-              --seed S     Seed for the choice of nodes to kill and pause. Default 1.
-              --losses P   Percent of the messages between nodes and the control log's leader that get lost. Default 5.
-            """;
 
     private static final class Arguments {
         @Option(names = "--minutes")

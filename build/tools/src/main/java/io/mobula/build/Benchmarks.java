@@ -11,6 +11,7 @@ final class Benchmarks {
                                 [--python FILE] [--limit SECONDS] [--systems NAME,...] [--rounds N] [--earlier FOLDER]
                    mobula bench --nodes N,... [OPTIONS OF cluster up]
                    mobula bench --search FOLDER
+                   mobula bench --chaos [--minutes N | --seconds N] [--nodes N] [--seed S] [--losses PERCENT]
                    mobula bench --soak MINUTES [OPTIONS OF cluster up]
                    mobula bench --soak-keys MINUTES [OPTIONS OF cluster up]
 
@@ -42,8 +43,9 @@ final class Benchmarks {
                                    --only hosts measures how a program's files reach three hosts. It needs root.
                                    --only growth measures rates on 1 to 16 nodes with limited links. It needs the user
                                    namespaces of Linux, and the commands ip, tc, unshare and nsenter.
-                                   Further names are "continued run" (the replay of 4,900 steps), pages (the requests of
-                                   the dashboard), "short commands" (a map of 10,000 commands), renamed (the trigger of
+                                   --only store:, refs:, large, api:, drivers and recovery measure the spilling of objects, the
+                                   cost of refs, large runs, pools and sweeps, the control API, idle programs, and failures.
+                                   Further names are "continued run" (the replay of 4,900 steps), renamed (the trigger of
                                    a renamed file), folders (a new file in a versioned folder) and "embeddings: first"
                                    (the first answer of that service).
                   --systems NAME,...
@@ -70,6 +72,9 @@ final class Benchmarks {
                                    the number of deaths. Fails if a process dies.
                   --search FOLDER  Instead, measure how good the searches and schedulers of tune are, on test functions and on the
                                    tables mixed.csv, curves.csv and orders.csv in FOLDER.
+                  --chaos          Instead, run tasks, objects and actors while nodes are killed and paused, and messages to and from
+                                   the leader are lost. Fails if anything is lost, doubled or left behind. By default, this takes
+                                   5 minutes with 3 nodes, the seed 1 and 5 percent of losses. The control node gets no faults.
                   --soak MINUTES   Instead, keep a node under a light load of triggers, short programs and HTTP requests. Prints
                                    whether the heap, resident memory, threads and descriptors of each process, and each folder, have
                                    levelled off. Fails if one has not, or if any work fails. An hour is enough. Needs Linux.
@@ -91,11 +96,12 @@ final class Benchmarks {
         String program = switch (words.isEmpty() ? "" : words.getFirst()) {
             case "--nodes" -> "ClusterSizes";
             case "--search" -> "search.SearchQuality";
+            case "--chaos" -> "chaos.Chaos";
             case "--soak" -> "Soak";
             case "--soak-keys" -> "KeySoak";
             default -> DEFAULT_PROGRAM;
         };
-        String heap = program.equals("ClusterSizes") ? "-Xmx1g" : "-Xmx256m";
+        String heap = List.of("ClusterSizes", "chaos.Chaos").contains(program) ? "-Xmx1g" : "-Xmx256m";
         Command.of(Checkout.JAVA, checkout.jvmFlags(), heap, "-XX:+UseSerialGC")
                 .with("-Dmobula.bench.root=" + checkout.root())
                 .with("-Dmobula.bench.programs=" + checkout.resolve("benchmarks/programs"))
