@@ -1,6 +1,5 @@
 # The image from ../Dockerfile, in a registry that the cluster can reach. The default is mobula, tagged with the chart's version.
-# To change the release of Mobula, do not use `helm upgrade`. Make a backup, run `helm uninstall`, wait until the pods are
-# gone, and install again: see "Upgrades" in docs/deploy.md.
+# Its version must be that of the chart. A `helm upgrade` with the chart of another version fails, and prints the steps.
 image: ""
 imagePullSecrets: []
 
@@ -16,8 +15,6 @@ user: 10001
 drainSeconds: 300
 # In a `helm upgrade`, the time for which a new pod must be ready before the next one stops.
 settleSeconds: 60
-# A `helm upgrade` replaces only the control nodes.
-holdWorkers: false
 
 # Further settings for all nodes, as in docs/configuration.md. Example: "jobs.kept = 20".
 settings: ""

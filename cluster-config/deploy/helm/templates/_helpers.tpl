@@ -1,5 +1,3 @@
-{{/* With --reuse-values, a release of an earlier chart lacks the newer values. So each of those may be missing. */}}
-
 {{/* The labels that select all nodes of this release. */}}
 {{- define "mobula.labels" -}}
 app.kubernetes.io/name: mobula
@@ -13,7 +11,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 
 {{/* Not empty if the release has an autoscaler. */}}
 {{- define "mobula.autoscales" -}}
-{{- if int (.Values.auto).max }}true{{ end -}}
+{{- if int .Values.auto.max }}true{{ end -}}
 {{- end }}
 
 {{/* The node.conf of one role. Takes `root` and `role`. */}}
@@ -65,16 +63,16 @@ mobula {
 {{- end }}
 
 {{- define "mobula.nodeAccount" -}}
-{{ (.Values.serviceAccount).name | default (print .Release.Name "-node") }}
+{{ .Values.serviceAccount.name | default (print .Release.Name "-node") }}
 {{- end }}
 
 {{- define "mobula.servePort" -}}
-{{ (.Values.serve).port | default 8000 }}
+{{ .Values.serve.port }}
 {{- end }}
 
 {{/* The namespace for the pods of steps. Empty if steps do not run as pods. */}}
 {{- define "mobula.stepNamespace" -}}
-{{- if (.Values.steps).enabled -}}
+{{- if .Values.steps.enabled -}}
 {{ .Values.steps.namespace | default (printf "%s-%s-steps" .Release.Namespace .Release.Name) }}
 {{- end -}}
 {{- end }}

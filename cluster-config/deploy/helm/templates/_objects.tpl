@@ -61,9 +61,9 @@ resources:
     {{- merge (dict) (.Values.helperLimits | default dict) (dict "memory" "384Mi") | toYaml | nindent 4 }}
 {{- end }}
 
-{{/* The number of the pods' user, or nothing. The values of an earlier release lack it. */}}
+{{/* The number of the pods' user, or nothing. */}}
 {{- define "mobula.user" -}}
-{{- $user := ternary .Values.user 10001 (hasKey .Values "user") -}}
+{{- $user := .Values.user -}}
 {{- if ne (toString $user) "auto" -}}
 {{- if lt (int64 $user) 1 }}{{ fail (printf "user is %v, but must be a number above 0, or auto" $user) }}{{ end -}}
 {{- int64 $user -}}

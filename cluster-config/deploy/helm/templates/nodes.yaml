@@ -4,16 +4,14 @@
 apiVersion: apps/v1
 kind: StatefulSet
 {{ include "mobula.metadata" (dict "root" $ "name" (print $.Release.Name "-" $role)) }}
-  {{- if and (eq $role "worker") $.Values.holdWorkers }}
-  annotations: { mobula/hold: "true" }
-  {{- end }}
+    app.kubernetes.io/version: {{ $.Chart.AppVersion | quote }}
 spec:
   serviceName: {{ $.Release.Name }}
   replicas: {{ $values.replicas }}
   # At the first start, each node waits for all control nodes.
   podManagementPolicy: Parallel
   # Lets a restarted node catch up before the next one stops.
-  minReadySeconds: {{ hasKey $.Values "settleSeconds" | ternary $.Values.settleSeconds 60 }}
+  minReadySeconds: {{ $.Values.settleSeconds }}
   # The operator replaces outdated pods. Kubernetes would stop one even while another is down.
   updateStrategy:
     type: OnDelete

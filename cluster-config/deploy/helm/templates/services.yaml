@@ -29,9 +29,9 @@ spec:
 # The deployed models. The operator labels the pods that have a listener.
 apiVersion: v1
 kind: Service
-{{ include "mobula.metadata" (dict "root" $ "name" (print .Release.Name "-serve") "annotations" (.Values.serve).annotations) }}
+{{ include "mobula.metadata" (dict "root" $ "name" (print .Release.Name "-serve") "annotations" .Values.serve.annotations) }}
 spec:
-  type: {{ (.Values.serve).serviceType | default "ClusterIP" }}
+  type: {{ .Values.serve.serviceType }}
   selector:
     {{- include "mobula.labels" . | nindent 4 }}
     mobula/listens: "true"

@@ -13,9 +13,8 @@ import tools.jackson.databind.JsonNode;
  *
  * @param revision that of the pods' latest template; empty while Kubernetes has not seen the latest change
  * @param settleTime how long a pod must have been ready before another one may stop
- * @param isHeld whether its outdated pods stay
  */
-record StatefulSet(String name, int replicas, Optional<String> revision, Duration settleTime, boolean isHeld) {
+record StatefulSet(String name, int replicas, Optional<String> revision, Duration settleTime) {
     /** Sorted by name, which puts the control nodes first. */
     static List<StatefulSet> list(KubernetesApi api, String selector) throws IOException {
         return api.list(api.inGroup("apps", "statefulsets"), selector)
@@ -30,8 +29,7 @@ record StatefulSet(String name, int replicas, Optional<String> revision, Duratio
                 json.at("/metadata/name").asString(),
                 json.at("/spec/replicas").asInt(),
                 json.at("/status/updateRevision").stringValueOpt().filter(_ -> isSeen),
-                Duration.ofSeconds(json.at("/spec/minReadySeconds").asInt(0)),
-                json.at("/metadata/annotations").has("mobula/hold"));
+                Duration.ofSeconds(json.at("/spec/minReadySeconds").asInt(0)));
     }
 
     List<String> podNames() {
@@ -41,6 +39,6 @@ record StatefulSet(String name, int replicas, Optional<String> revision, Duratio
     }
 
     boolean mustReplace(Pod pod) {
-        return !isHeld && !pod.label("controller-revision-hash").equals(revision);
+        return !pod.label("controller-revision-hash").equals(revision);
     }
 }

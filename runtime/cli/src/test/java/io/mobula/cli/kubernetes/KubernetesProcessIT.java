@@ -68,14 +68,20 @@ class KubernetesProcessIT {
     }
 
     @Test
-    void anUpgradeFromTheLastReleaseStopsNoControlNodeWhileAnotherIsDown() throws Exception {
+    void anUpgradeNeedsTheSameVersionAndStopsNoControlNodeWhileAnotherIsDown() throws Exception {
         try (var machine = new Machine(folder)) {
             var kubernetes = ControlPlane.start(machine);
             linkChart(machine);
             machine.run("""
                     git -C chart/../../.. archive --prefix=released/ f9ca2fbd:cluster-config/deploy/helm | tar -x
-                    helm install demo ./released --set worker.replicas=0""");
-            machine.await(PODS, pods -> pods.lines().count() == 3);
+                    helm install old ./released --set worker.replicas=0""");
+            assertRefused("helm uninstall old -n lab", () -> machine.run("helm upgrade old ./chart --reuse-values"));
+            machine.run("helm uninstall old");
+            machine.await(PODS, String::isEmpty);
+
+            machine.run("helm install demo ./chart --set worker.replicas=0");
+            // Three control nodes and the operator.
+            machine.await(PODS, pods -> pods.lines().count() == 4);
             markReady(machine, "demo-control-1");
             markReady(machine, "demo-control-2");
             machine.run("""

@@ -17,8 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 class RolloutTest {
     private static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final StatefulSet CONTROL = new StatefulSet("c", 3, Optional.of("new"), MINUTE, false);
-    private static final StatefulSet WORKERS = new StatefulSet("w", 1, Optional.of("new"), MINUTE, false);
+    private static final StatefulSet CONTROL = new StatefulSet("c", 3, Optional.of("new"), MINUTE);
+    private static final StatefulSet WORKERS = new StatefulSet("w", 1, Optional.of("new"), MINUTE);
     private static final List<String> NAMES = List.of("c-0", "c-1", "c-2", "w-0", "w-1");
 
     @ParameterizedTest
@@ -49,14 +49,8 @@ class RolloutTest {
     }
 
     @Test
-    void heldWorkersStay() {
-        var held = new StatefulSet("w", 1, Optional.of("new"), MINUTE, true);
-        assertEquals(new Rollout.Done(), Rollout.next(List.of(CONTROL, held), pods("new new new old"), NOW));
-    }
-
-    @Test
     void nothingIsDecidedBeforeKubernetesHasSeenTheChange() {
-        var changed = new StatefulSet("w", 1, Optional.empty(), MINUTE, false);
+        var changed = new StatefulSet("w", 1, Optional.empty(), MINUTE);
         assertInstanceOf(Rollout.Wait.class, Rollout.next(List.of(CONTROL, changed), pods("new new new new"), NOW));
         assertInstanceOf(Rollout.Wait.class, Rollout.next(List.of(), List.of(), NOW));
     }
