@@ -4,6 +4,7 @@ import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.ActorSource.Actor;
 import io.mobula.cli.job.JobList;
 import io.mobula.cli.job.JobService;
+import io.mobula.cli.job.LogLines;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.watch.WatchSource;
 import io.mobula.cli.watch.WatchSource.Query;
@@ -53,6 +54,14 @@ public final class ClusterReads {
 
     public JobService jobService() {
         return backend.services().jobs().get();
+    }
+
+    /** The output of a submitted job. Its reads fail if the node does not answer. */
+    public LogLines output(Job job) {
+        var node = new JobList.Node(job.node(), job.address());
+        return LogLines.of(jobService(), node, target(), new JobService.Source.OfJob(job.id()), loss -> {
+            throw loss.cause();
+        });
     }
 
     WatchSource watch() {

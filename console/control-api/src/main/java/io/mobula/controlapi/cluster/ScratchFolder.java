@@ -1,10 +1,9 @@
 package io.mobula.controlapi.cluster;
 
+import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
 
 /** A new temporary folder that only this user can read. Closing deletes it with its files. */
 public record ScratchFolder(Path path) implements AutoCloseable {
@@ -14,8 +13,6 @@ public record ScratchFolder(Path path) implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(file);
-        }
+        FileTrees.delete(path);
     }
 }

@@ -1,7 +1,5 @@
 package io.mobula.controlapi.definitions;
 
-import io.mobula.cli.job.JobList;
-import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.job.LogLines;
 import io.mobula.controlapi.cluster.ClusterReads;
 import io.mobula.controlapi.cluster.ScratchFolder;
@@ -105,10 +103,7 @@ public final class DefinitionOperations implements Operations {
     }
 
     private List<String> output(Job job) {
-        var node = new JobList.Node(job.node(), job.address());
-        try (var log = LogLines.of(reads.jobService(), node, reads.target(), new Source.OfJob(job.id()), loss -> {
-            throw loss.cause();
-        })) {
+        try (LogLines log = reads.output(job)) {
             log.seekTail(MAX_LINES);
             log.stopAtPresentEnd();
             var lines = new ArrayList<String>();

@@ -1,8 +1,6 @@
 package io.mobula.controlapi.ray;
 
 import io.mobula.api.spi.RunStorage;
-import io.mobula.cli.job.JobList;
-import io.mobula.cli.job.JobService.Source;
 import io.mobula.cli.job.LogLines;
 import io.mobula.cli.job.ShellRequest;
 import io.mobula.controlapi.cluster.ClusterReads;
@@ -124,16 +122,9 @@ public final class RayOperations implements Operations {
         return Reply.json(Map.of("deleted", true));
     }
 
-    private LogLines open(Job job) {
-        var node = new JobList.Node(job.node(), job.address());
-        return LogLines.of(reads.jobService(), node, reads.target(), new Source.OfJob(job.id()), loss -> {
-            throw loss.cause();
-        });
-    }
-
     private Reply readLog(ApiRequest request) {
         var text = new StringBuilder();
-        try (LogLines log = open(submitted(request))) {
+        try (LogLines log = reads.output(submitted(request))) {
             log.stopAtPresentEnd();
             for (Optional<String> line = log.next(); line.isPresent(); line = log.next()) {
                 text.append(line.get()).append('\n');
@@ -154,7 +145,7 @@ public final class RayOperations implements Operations {
     private Reply followLog(ApiRequest request) {
         Job job = submitted(request);
         return Reply.webSocket(client -> {
-            try (LogLines log = open(job)) {
+            try (LogLines log = reads.output(job)) {
                 while (client.isOpen() && !log.hasEnded()) {
                     String lines = nextLines(log);
                     if (!lines.isEmpty()) client.send(lines);

@@ -2,6 +2,7 @@ package io.mobula.controlapi.runs;
 
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A cache that drops the value which was used least recently. Thread safety: any thread. */
 final class RecentValues<K, V> {
@@ -14,6 +15,13 @@ final class RecentValues<K, V> {
 
     synchronized Optional<V> get(K key) {
         return Optional.ofNullable(values.get(key));
+    }
+
+    /** Computes a missing value without a lock, and keeps it. */
+    V get(K key, Supplier<V> missing) {
+        V value = get(key).orElseGet(missing);
+        put(key, value);
+        return value;
     }
 
     synchronized void put(K key, V value) {

@@ -42,9 +42,7 @@ final class RunCauses {
     }
 
     private Known of(RunSummary run) {
-        Known found = known.get(run.identity()).orElseGet(() -> read(run));
-        known.put(run.identity(), found);
-        return found;
+        return known.get(run.identity(), () -> read(run));
     }
 
     private Known read(RunSummary run) {

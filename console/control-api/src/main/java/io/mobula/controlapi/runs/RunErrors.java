@@ -21,11 +21,10 @@ final class RunErrors {
         String line = ErrorLines.ofRun(note);
         // Only the stack tells whose exception it is, and reading that costs a request to the journal.
         if (!OwnFailures.mentionsGeneralClass(line)) return line;
-        String error = known.get(run)
-                .orElseGet(() -> store.ending(run.id()).orElse(null) instanceof Ending.Failed(Failure why, var _)
+        return known.get(
+                run,
+                () -> store.ending(run.id()).orElse(null) instanceof Ending.Failed(Failure why, var _)
                         ? ErrorLines.ofRun(why)
                         : line);
-        known.put(run, error);
-        return error;
     }
 }

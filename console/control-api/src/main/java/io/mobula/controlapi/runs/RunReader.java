@@ -133,11 +133,7 @@ final class RunReader {
 
     /** The duration of an ended run, without the time until its retries. */
     long durationMillis(RunSummary run) {
-        long millis = durations
-                .get(run)
-                .orElseGet(() -> run.changedMillis() - run.identity().startedMillis() - idleMillis(run));
-        durations.put(run, millis);
-        return millis;
+        return durations.get(run, () -> run.changedMillis() - run.identity().startedMillis() - idleMillis(run));
     }
 
     /** Reads the steps only of a run that was retried. */
@@ -196,9 +192,7 @@ final class RunReader {
 
     /** The steps that the run's workflow file describes, by their names. */
     Map<String, FileStep> fileSteps(RunSummary run) {
-        Map<String, FileStep> found = fileSteps.get(run).orElseGet(() -> readFileSteps(run.id()));
-        fileSteps.put(run, found);
-        return found;
+        return fileSteps.get(run, () -> readFileSteps(run.id()));
     }
 
     private Map<String, FileStep> readFileSteps(String id) {
