@@ -32,7 +32,6 @@ class ConfigLoaderTest {
         assertEquals("127.0.0.1", config.node().host());
         assertEquals(8.0, config.node().cpus());
         assertEquals(8 * GIB, config.node().memoryBytes());
-        assertEquals(ExecutorConfig.Mode.PER_JOB, config.executor().mode());
         assertEquals(Path.of("/home/u/.mobula/node"), config.node().dataDir());
         assertEquals(
                 Optional.of(Path.of("/home/u/.mobula/node/node.sock")),

@@ -10,7 +10,6 @@ import java.util.List;
  * @param arguments those of the method of {@link ProjectSecrets} that the action stands for
  */
 public record SecretRequest(ProjectName project, Action action, List<String> arguments) {
-    /** Messages contain these names, so they must not change. */
     public enum Action {
         READ,
         LIST,

@@ -1,10 +1,11 @@
 package io.mobula.control;
 
+import static io.mobula.control.codec.ControlFormat.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.mobula.control.proto.ToLeaderProto;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.control.codec.UpdateCodec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
@@ -69,7 +70,7 @@ class MessageCodecTest {
             Map.of(NODE, 1L, DRIVER, 0L));
 
     @Test
-    void decodesAnUpdateThatLeavesDeathsOut() {
+    void decodesAnUpdateThatLeavesDeathsOut() throws Exception {
         var first = new ControlEvent.Died(7, DRIVER, Cause.LEFT, "goodbye");
         var second = new ControlEvent.Died(300, EXECUTOR, Cause.CRASHED, "exit code 1");
         var selection =
@@ -77,7 +78,7 @@ class MessageCodecTest {
         var update = new StateUpdate(
                 Optional.empty(), List.of(first, second), 301, 5, Optional.empty(), List.of(), selection);
 
-        assertEquals(update, UpdateCodec.decode(UpdateCodec.encode(update)));
+        assertEquals(update, FORMAT.decode(FORMAT.encode(update, StateUpdate.class), StateUpdate.class));
     }
 
     @Test
@@ -189,11 +190,13 @@ class MessageCodecTest {
     }
 
     @Test
-    void theBytesOfAHeartbeatNeverChange() {
-        String hex = HexFormat.of().formatHex(MessageCodec.encode(BEAT).build().toByteArray());
-        assertEquals(
-                "1a3c0a0410022003121209010000000000000011020000000000000018042005280632080a0410022003100132080a060801100720013801a20103070207",
-                hex);
+    void readsTheHeartbeatOfAnotherVersionWellEnoughToRefuseIt() throws Exception {
+        byte[] bytes = HexFormat.of()
+                .parseHex("1a3c0a0410022003121209010000000000000011020000000000000018042005280632080a04100220031001"
+                        + "32080a060801100720013801a20103070207");
+        var beat = (ToLeader.Heartbeat) MessageCodec.decode(ToLeaderProto.parseFrom(bytes));
+        assertEquals(NODE, beat.process());
+        assertEquals(ID, beat.cluster());
     }
 
     @Test

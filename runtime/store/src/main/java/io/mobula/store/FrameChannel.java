@@ -1,9 +1,7 @@
 package io.mobula.store;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import io.mobula.call.Conduit;
-import io.mobula.store.proto.BulkHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +45,9 @@ final class FrameChannel implements AutoCloseable {
         }
         in.clear().limit(length);
         fill(in);
-        return Optional.of(BulkCodec.decode(in.flip(), this::readMessage));
+        var header = new byte[length];
+        in.get(0, header);
+        return Optional.of(BulkCodec.decode(header, this::readMessage));
     }
 
     private ByteString readMessage(int length) throws IOException {
@@ -103,12 +103,8 @@ final class FrameChannel implements AutoCloseable {
     }
 
     private void writeWhole(BulkFrame frame, ByteBuffer payload) throws IOException {
-        BulkHeader header = BulkCodec.encode(frame);
-        out.clear().putInt(header.getSerializedSize());
-        var coded = CodedOutputStream.newInstance(out);
-        header.writeTo(coded);
-        coded.flush();
-        out.flip();
+        byte[] header = BulkCodec.encode(frame);
+        out.clear().putInt(header.length).put(header).flip();
         ByteBuffer[] parts = {out, payload};
         while (out.hasRemaining() || payload.hasRemaining()) socket.write(parts);
     }

@@ -25,28 +25,22 @@ public record TaskRow(
         Optional<String> error,
         Optional<String> place) {
     public enum State {
-        RUNNING(1),
+        RUNNING,
         /** Waits for a slot. */
-        WAITING(2),
+        WAITING,
         /** Waits for the bytes of its arguments. */
-        FETCHING(3),
-        FINISHED(4),
-        FAILED(5),
-        CANCELLED(6),
+        FETCHING,
+        FINISHED,
+        FAILED,
+        CANCELLED,
         /** The task was cancelled or ran out of time, but still runs. */
-        STUCK(7),
+        STUCK,
         /** Waits at its owner until a node or its actor accepts it. */
-        QUEUED(8),
+        QUEUED,
         /** Waits at its owner until its arguments are computed. */
-        BLOCKED(9),
+        BLOCKED,
         /** Waits at its owner for the delay before a retry. */
-        DELAYED(10);
-
-        private final int code;
-
-        State(int code) {
-            this.code = code;
-        }
+        DELAYED;
 
         public boolean hasEnded() {
             return this == FINISHED || this == FAILED || this == CANCELLED;
@@ -54,11 +48,6 @@ public record TaskRow(
 
         public boolean runs() {
             return this == RUNNING || this == STUCK;
-        }
-
-        /** The number used in messages. It must never change. */
-        public int code() {
-            return code;
         }
     }
 }

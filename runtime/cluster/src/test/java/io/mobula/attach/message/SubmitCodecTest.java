@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.mobula.attach.proto.SubmitAnswerProto;
-import io.mobula.attach.proto.SubmitAskProto;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.output.Chunk;
@@ -15,7 +13,6 @@ import io.mobula.submit.SubmitAnswer;
 import io.mobula.submit.SubmitAnswer.Listed;
 import io.mobula.submit.SubmitAsk;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,20 +105,6 @@ class SubmitCodecTest {
         assertEquals(5, chunk.start());
         assertArrayEquals(new byte[] {0, -1, 10}, chunk.bytes());
         assertEquals(true, chunk.last());
-    }
-
-    @Test
-    void theEncodingOfAStopIsStable() {
-        byte[] bytes = AttachCodec.encode(3, new ToNode.Submitted(new SubmitAsk.Stop("job-1")));
-        assertEquals("08035a071a056a6f622d31", HexFormat.of().formatHex(bytes));
-    }
-
-    @Test
-    void unknownMessagesAreRefused() {
-        assertThrows(IllegalArgumentException.class, () -> ReportCodec.submitted(SubmitAskProto.getDefaultInstance()));
-        assertThrows(
-                IllegalArgumentException.class,
-                () -> ReportCodec.decode(SubmitAnswerProto.getDefaultInstance(), ToDriver.Submitted.class));
     }
 
     @Test

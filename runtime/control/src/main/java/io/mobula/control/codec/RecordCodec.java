@@ -1,5 +1,9 @@
 package io.mobula.control.codec;
 
+import io.mobula.control.proto.EarlierDeathsProto;
+import io.mobula.core.control.ControlEvent.EarlierDeaths;
+import io.mobula.core.id.ProcessSet;
+import java.util.ArrayList;
 import io.mobula.control.proto.BlamedActorsProto;
 import io.mobula.control.proto.CodePartProto;
 import io.mobula.control.proto.DeathProto;
@@ -27,7 +31,7 @@ import io.mobula.wire.CommonProtos;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts the records that occur in log entries, snapshots and messages to and from Protobuf: nodes, jobs, deaths, views. */
+/** Converts the records that occur in log entries and snapshots to and from Protobuf: nodes, jobs, deaths, views. */
 public final class RecordCodec {
     private RecordCodec() {}
 
@@ -89,9 +93,9 @@ public final class RecordCodec {
     public static ViewProto view(ClusterView view) {
         var proto = ViewProto.newBuilder()
                 .setVersion(view.version())
-                .addAllOffers(OperationCodec.encodeOffers(view.offers()));
+                .addAllOffers(DrainCodec.encodeOffers(view.offers()));
         for (ClusterView.Node node : view.nodes()) proto.addNodes(listed(node));
-        for (Draining draining : view.draining()) proto.addDraining(OperationCodec.encode(draining));
+        for (Draining draining : view.draining()) proto.addDraining(DrainCodec.encode(draining));
         for (ClusterView.Executor executor : view.executors()) proto.addExecutors(executor(executor));
         return proto.build();
     }
@@ -112,12 +116,12 @@ public final class RecordCodec {
                         proto.getVersion(),
                         proto.getNodesList().stream().map(RecordCodec::listed).toList(),
                         proto.getDrainingList().stream()
-                                .map(OperationCodec::decode)
+                                .map(DrainCodec::decode)
                                 .toList(),
                         proto.getExecutorsList().stream()
                                 .map(RecordCodec::executor)
                                 .toList())
-                .withOffers(OperationCodec.decodeOffers(proto.getOffersList()));
+                .withOffers(DrainCodec.decodeOffers(proto.getOffersList()));
     }
 
     public static JobProto job(Job job) {
@@ -192,6 +196,26 @@ public final class RecordCodec {
                 proto.getRanList().stream()
                         .map(push -> new PushId(CommonProtos.process(push.getOwner()), push.getTask(), push.getPush()))
                         .toList());
+    }
+
+    static EarlierDeathsProto earlier(EarlierDeaths earlier) {
+        var proto = EarlierDeathsProto.newBuilder().setLast(earlier.last());
+        long before = 0;
+        for (long bound : earlier.processes().bounds()) {
+            proto.addSteps(bound - before);
+            before = bound;
+        }
+        return proto.build();
+    }
+
+    static EarlierDeaths earlier(EarlierDeathsProto proto) {
+        var bounds = new ArrayList<Long>();
+        long bound = 0;
+        for (long step : proto.getStepsList()) {
+            bound += step;
+            bounds.add(bound);
+        }
+        return new EarlierDeaths(proto.getLast(), ProcessSet.ofBounds(bounds));
     }
 
     static int cause(Cause cause) {

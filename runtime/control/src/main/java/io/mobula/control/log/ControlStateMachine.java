@@ -1,5 +1,7 @@
 package io.mobula.control.log;
 
+import io.mobula.control.codec.ControlFormat;
+import io.mobula.core.control.EntryAnswer;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.control.codec.SnapshotCodec;
@@ -144,7 +146,7 @@ final class ControlStateMachine extends BaseStateMachine {
                 state = applied.state();
                 updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
                 listener.applied(state);
-                answer = EntryCodec.encodeAnswer(applied.answer());
+                answer = ControlFormat.FORMAT.encode(applied.answer(), EntryAnswer.class);
             }
             mark.write(entry.getIndex());
             bytesSince += bytes.length;

@@ -1,5 +1,6 @@
 package io.mobula.control.log;
 
+import io.mobula.control.codec.ControlFormat;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
 import io.mobula.control.codec.EntryCodec;
@@ -173,7 +174,7 @@ public final class RatisLog implements ControlLog {
 
     private static CompletionStage<EntryAnswer> answer(byte[] reply) {
         try {
-            return CompletableFuture.completedFuture(EntryCodec.decodeAnswer(reply));
+            return CompletableFuture.completedFuture(ControlFormat.FORMAT.decode(reply, EntryAnswer.class));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

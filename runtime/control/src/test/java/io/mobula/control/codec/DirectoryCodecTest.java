@@ -1,5 +1,6 @@
 package io.mobula.control.codec;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ObjectId;
@@ -175,7 +176,7 @@ class DirectoryCodecTest {
     @Test
     void decodesAChange() {
         var change = new DirectoryChange(2, 6, actors(), groups());
-        assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
+        assertEquals(change, sent(change));
     }
 
     @Test
@@ -253,7 +254,12 @@ class DirectoryCodecTest {
                     List.of(
                             new GroupRecord(PAIR, 3, 1, new GroupRecord.Waiting(why)),
                             new GroupRecord(PAIR, 4, 1, new GroupRecord.Removed("x", true))));
-            assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
+            assertEquals(change, sent(change));
         }
+    }
+
+    private static DirectoryChange sent(DirectoryChange change) {
+        byte[] bytes = ControlFormat.FORMAT.encode(change, DirectoryChange.class);
+        return assertDoesNotThrow(() -> ControlFormat.FORMAT.decode(bytes, DirectoryChange.class));
     }
 }
