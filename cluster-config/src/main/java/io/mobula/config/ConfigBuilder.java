@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
 
 /** Creates the configuration records from the merged settings and checks the range of each value. The comments in {@code reference.conf} describe the same ranges for users. */
 final class ConfigBuilder {
-    private static final String NEEDS_EXECUTORS =
-            "but executor.mode is shared, which runs all jobs in the node. Set it to per-job.";
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
     private static final long GIB = 1024 * MIB;
@@ -213,12 +211,7 @@ final class ConfigBuilder {
     }
 
     private ExecutorConfig executor(NodeConfig node) {
-        boolean apart = values.is("executor.mode", "per-job");
-        if (!apart && !values.is("executor.mode", "shared")) {
-            values.refuse("executor.mode", "which is not a mode. Allowed are shared and per-job.");
-        }
         return new ExecutorConfig(
-                apart ? ExecutorConfig.Mode.PER_JOB : ExecutorConfig.Mode.SHARED,
                 values.isAuto("executor.heap")
                         ? node.heapBytes()
                         : values.bytes("executor.heap", Range.bytes(64 * MIB, TIB)),
@@ -230,16 +223,14 @@ final class ConfigBuilder {
                 values.number("executor.memory-floor", Range.of(0.0, 0.5)),
                 containerEngine(),
                 values.isOn("executor.container-limits"),
-                accounts(apart));
+                accounts());
     }
 
-    private Map<String, String> accounts(boolean apart) {
+    private Map<String, String> accounts() {
         String key = "executor.accounts";
         Map<String, String> accounts =
                 values.named(key, NODE_NAME, "which is not a project with an account. Write sales = mobula-sales.");
-        if (accounts.isEmpty()) return accounts;
-        if (!apart) values.refuse(key, NEEDS_EXECUTORS);
-        else if (!accounts.containsKey("default"))
+        if (!accounts.isEmpty() && !accounts.containsKey("default"))
             values.refuse(key, "which has no entry for default. Add one: projects without an entry use it too.");
         return accounts;
     }

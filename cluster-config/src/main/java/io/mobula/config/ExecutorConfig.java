@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param accounts the account for each project's processes; empty if all use the node's
  */
 public record ExecutorConfig(
-        Mode mode,
         long heapBytes,
         List<String> flags,
         int niceness,
@@ -31,13 +30,6 @@ public record ExecutorConfig(
         Optional<String> containerEngine,
         boolean containerLimits,
         Map<String, String> accounts) {
-    public enum Mode {
-        /** All jobs run in the node's JVM. */
-        SHARED,
-        /** Each job has its own JVM. */
-        PER_JOB
-    }
-
     public ExecutorConfig {
         flags = List.copyOf(flags);
         accounts = Map.copyOf(accounts);

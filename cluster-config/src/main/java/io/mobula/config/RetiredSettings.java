@@ -16,7 +16,9 @@ final class RetiredSettings {
             "api.require-token",
             new Rule(Set.of("auto", "always"), "the control API always needs a token"),
             "executor.confine-default",
-            new Rule(Set.of("auto", "on"), "jobs always get only their project's key"));
+            new Rule(Set.of("auto", "on"), "jobs always get only their project's key"),
+            "executor.mode",
+            new Rule(Set.of("per-job"), "each job always has a JVM of its own on a node"));
 
     private RetiredSettings() {}
 

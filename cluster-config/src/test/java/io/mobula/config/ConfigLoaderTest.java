@@ -270,7 +270,9 @@ class ConfigLoaderTest {
 
     @Test
     void modesAndNamesOutsideTheAllowedAreRefused() {
-        assertEquals(1, problems("executor.mode=process").size());
+        assertEquals(load().executor(), load("executor.mode=per-job").executor());
+        String shared = problems("executor.mode=shared").toString();
+        assertTrue(shared.contains("but each job always has a JVM of its own on a node. Delete the setting."), shared);
         assertEquals(1, problems("executor.confine-default=sometimes").size());
         assertEquals(1, problems("executor.confine-default=off").size());
         assertEquals(load().executor(), load("executor.confine-default=on").executor());
@@ -333,7 +335,7 @@ class ConfigLoaderTest {
         MobulaConfig config = load(
                 "profile=LAN",
                 "tls.mode=OFF",
-                "executor.mode=Shared",
+                "log.format=JSON",
                 "driver.grace=5 min",
                 "store.wait=PT5M",
                 "control.node-timeout=2000",
@@ -341,7 +343,7 @@ class ConfigLoaderTest {
                 "call.window=2gb",
                 "node.unix-socket=false");
         assertEquals(7400, config.node().port());
-        assertEquals(ExecutorConfig.Mode.SHARED, config.executor().mode());
+        assertEquals(MonitoringConfig.LogFormat.JSON, config.monitoring().logFormat());
         assertEquals(Duration.ofMinutes(5), config.driver().grace());
         assertEquals(Duration.ofMinutes(5), config.store().patience());
         assertEquals(Duration.ofSeconds(2), config.control().nodeTimeout());

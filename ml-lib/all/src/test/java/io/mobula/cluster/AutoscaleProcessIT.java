@@ -31,8 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code mobula autoscale} with local processes, beside a node of 2 CPUs. */
 @Tag("slow")
 class AutoscaleProcessIT {
-    private static final List<String> SETTINGS =
-            List.of("control.node-timeout=20s", "executor.mode=shared", "tls.mode=on");
+    private static final List<String> SETTINGS = List.of(
+            "control.node-timeout=20s",
+            "node.flags=[\"-XX:TieredStopAtLevel=1\", \"-Dtests.without-executors=true\"]",
+            "tls.mode=on");
 
     static final class Resident {
         String node() {
@@ -125,7 +127,7 @@ class AutoscaleProcessIT {
     private Process autoscale(Path dir, String... options) throws IOException {
         var arguments = new ArrayList<>(List.of("autoscale", "--dir", dir.toString(), "--max", "1"));
         arguments.addAll(List.of(options));
-        arguments.addAll(List.of("--idle", "8s", "--set", "node.flags=[\"-XX:TieredStopAtLevel=1\"]"));
+        arguments.addAll(List.of("--idle", "8s"));
         for (String setting : SETTINGS) arguments.addAll(List.of("--set", setting));
         var builder =
                 new ProcessBuilder(JvmCommand.small(TestCluster.CLASS_PATH).running(Main.class.getName(), arguments));

@@ -86,9 +86,9 @@ class SecretsProcessIT {
     @Timeout(300)
     void aSecretSurvivesTheLossOfTheLeaderARestartAndANewToken(@TempDir Path own) throws Exception {
         Path dir = Files.createTempDirectory("mobula-secrets");
-        String shared = "executor.mode=shared";
+        String noSpares = "executor.spares=0";
         try (var first =
-                TestCluster.start(dir, TestCluster.CLASS_PATH, 3, List.of("--control", "3"), PATIENT, shared)) {
+                TestCluster.start(dir, TestCluster.CLASS_PATH, 3, List.of("--control", "3"), PATIENT, noSpares)) {
             try (Mobula mobula = first.connect()) {
                 mobula.secrets().set("db", "hunter2");
             }
@@ -101,7 +101,7 @@ class SecretsProcessIT {
 
             Path earlier = Files.copy(dir.resolve("token"), own.resolve("token"));
             Files.writeString(dir.resolve("token"), UUID.randomUUID() + "\n");
-            var second = TestCluster.start(dir, TestCluster.CLASS_PATH, 3, PATIENT, shared);
+            var second = TestCluster.start(dir, TestCluster.CLASS_PATH, 3, PATIENT, noSpares);
             try (Mobula mobula = second.connect()) {
                 assertFalse(mobula.secrets().list().getFirst().readable());
                 TestCluster.command(dir, "secret", "rekey", earlier.toString());

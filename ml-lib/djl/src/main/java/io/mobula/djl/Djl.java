@@ -34,7 +34,7 @@ public final class Djl {
             Throwable cause = e;
             while (cause.getCause() != null) cause = cause.getCause();
             String remedy = String.valueOf(cause.getMessage()).contains("another classloader")
-                    ? "Only one job in a process can use it. Set executor.mode = per-job."
+                    ? "Only one class loader of a JVM can load it, so start this program in a JVM of its own."
                     : "Add " + nativeLibraries() + " to the program. DJL unpacks them to DJL_CACHE_DIR, by default"
                             + " ~/.djl.ai, which must be writable.";
             throw new DjlException(

@@ -2,7 +2,6 @@ package io.mobula.boot;
 
 import io.mobula.cli.NodeStarter;
 import io.mobula.code.CommonPoolThreads;
-import io.mobula.config.ExecutorConfig;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.MonitoringConfig;
 import io.mobula.node.NodeDaemon;
@@ -53,7 +52,7 @@ public final class NodeService implements NodeStarter {
     @Override
     public RunningNode start(MobulaConfig config, OutputLog output) {
         CommonPoolThreads.install();
-        if (config.executor().mode() == ExecutorConfig.Mode.PER_JOB) NativeHeap.keepSmall();
+        NativeHeap.keepSmall();
         if (config.monitoring().logFormat() == MonitoringConfig.LogFormat.JSON)
             LogLine.useJson(config.node().name());
         return new Daemon(NodeDaemon.start(config, output));

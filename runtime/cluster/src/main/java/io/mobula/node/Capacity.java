@@ -1,7 +1,6 @@
 package io.mobula.node;
 
 import io.mobula.api.resource.Resources;
-import io.mobula.config.ExecutorConfig;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
 import io.mobula.core.control.ExecutorLabels;
@@ -34,7 +33,7 @@ final class Capacity {
                 .toList());
     }
 
-    static Demand of(NodeConfig config, ExecutorConfig executors) {
+    static Demand of(NodeConfig config) {
         var amounts = new TreeMap<String, Double>(config.resources());
         amounts.put("cpu", config.cpus());
         amounts.put("memory", (double) config.memoryBytes());
@@ -44,8 +43,7 @@ final class Capacity {
         }
         var labels = new TreeMap<>(config.labels());
         labels.put(Selector.NODE, config.name()); // overrides a configured label
-        String mode = executors.mode() == ExecutorConfig.Mode.PER_JOB ? ExecutorLabels.PER_JOB : ExecutorLabels.SHARED;
-        list.add(new Demand.Amount(mode, Selector.PLENTY));
+        list.add(new Demand.Amount(ExecutorLabels.PER_JOB, Selector.PLENTY));
         labels.forEach((key, value) -> list.add(new Demand.Amount(Selector.label(key, value), Selector.PLENTY)));
         list.sort(Comparator.comparing(Demand.Amount::resource));
         return new Demand(list);

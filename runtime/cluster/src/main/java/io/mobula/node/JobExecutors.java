@@ -11,11 +11,11 @@ import io.mobula.attach.message.ExecutorRegistration;
 import io.mobula.attach.message.LoanNotifier;
 import io.mobula.attach.server.Attached;
 import io.mobula.call.Address;
-import io.mobula.config.ExecutorConfig;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.ControlClient;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
+import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.directory.AwaitedHosts;
 import io.mobula.core.directory.DirectoryChange;
@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Starts, restarts and stops the executors of a node. In per-job mode, each job with work here has an executor, and spare executors wait for the next jobs.
- * In every mode, each bundle that asks for its own process has an executor.
+ * Starts, restarts and stops the executors of a node. Each job with work here has an executor, and spare executors wait for the next jobs.
+ * Each bundle that asks for its own process has an executor too.
  *
  * <p>Thread safety: any thread; only {@link #close} blocks.
  */
@@ -117,7 +117,7 @@ final class JobExecutors implements AutoCloseable {
         this.node = node;
         this.control = control;
         this.lookup = new RightsLookup(control, node.confinement());
-        this.perJob = node.config().executor().mode() == ExecutorConfig.Mode.PER_JOB;
+        this.perJob = ExecutorLabels.areOn(node.description().capacity());
         this.reports = new ExecutorReports(node.description().name(), node.events(), node.outputs());
         this.loans = new ExecutorLoans(control, node.description().capacity());
         this.setup = new ExecutorSetup(node);
@@ -125,7 +125,7 @@ final class JobExecutors implements AutoCloseable {
 
         this.stallGuard = new StallGuard(node.config().executor(), this::processes);
         this.detached = new DetachedStarts(node.secrets(), new BundleProcesses());
-        this.spares = new SpareExecutors(node.config().executor(), setup, this::exited);
+        this.spares = new SpareExecutors(node, setup, this::exited);
     }
 
     synchronized List<ExecutorProcess> processes() {

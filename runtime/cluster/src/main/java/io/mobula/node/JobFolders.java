@@ -97,7 +97,7 @@ final class JobFolders implements AutoCloseable {
                     spec.jobShare().project().text(),
                     storage.filesOf(spec.jobShare().project()));
             clients.put(job, client);
-            enter(client, job);
+            enter(client);
             return client;
         } catch (IOException | UncheckedIOException | InvalidPathException failure) {
             end(job);
@@ -123,15 +123,10 @@ final class JobFolders implements AutoCloseable {
                 .join();
     }
 
-    private void enter(FileClient client, ProcessId job) throws IOException {
+    private void enter(FileClient client) throws IOException {
         boolean hasPrivateFolder = !node.role().isNode() && node.role().capacityMode() == CapacityMode.OWN;
         if (hasPrivateFolder) return;
-        if (client.isOfJava() && node.role().isNode()) {
-            LOG.warn(
-                    "The tasks of {} use this node's working folder and settings, because executor.mode is not per-job",
-                    job);
-            return;
-        }
+        if (client.isOfJava() && node.role().isNode()) return; // a node keeps its working folder and settings
         client.fetchFolder();
         if (client.isOfJava()) becomeLike(client);
         if (!node.role().isNode()) ExecutorFiles.set(client);

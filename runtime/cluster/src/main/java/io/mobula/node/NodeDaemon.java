@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,6 +47,9 @@ import org.slf4j.LoggerFactory;
  * tasks, submitted jobs, and the server that others connect to.
  */
 public final class NodeDaemon implements AutoCloseable {
+    /** The system property with which a test gives the process of a node the effect of {@link #startWithoutExecutors}. */
+    private static final String WITHOUT_EXECUTORS = "tests.without-executors";
+
     /** Starts the logging before other threads need it. */
     private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
 
@@ -83,7 +87,12 @@ public final class NodeDaemon implements AutoCloseable {
      * <p>Failure: {@code ConnectionException} with the code and remedy of what is wrong: a port taken, no control node, another cluster, a wrong token.
      */
     public static NodeDaemon start(MobulaConfig config) {
-        return start(config, Optional.empty());
+        return start(config, Optional.empty(), UnaryOperator.identity());
+    }
+
+    /** Starts a node that runs the work of all jobs in this JVM. Only for tests: such work can read the cluster's token. */
+    public static NodeDaemon startWithoutExecutors(MobulaConfig config) {
+        return start(config, Optional.empty(), NodeSetup::withoutExecutors);
     }
 
     /**
@@ -92,15 +101,16 @@ public final class NodeDaemon implements AutoCloseable {
      * @param output the lines that this process prints, for {@code mobula logs}
      */
     public static NodeDaemon start(MobulaConfig config, OutputLog output) {
-        return start(config, Optional.of(output));
+        boolean isTested = Boolean.getBoolean(WITHOUT_EXECUTORS);
+        return start(config, Optional.of(output), isTested ? NodeSetup::withoutExecutors : UnaryOperator.identity());
     }
 
-    private static NodeDaemon start(MobulaConfig config, Optional<OutputLog> output) {
+    private static NodeDaemon start(MobulaConfig config, Optional<OutputLog> output, UnaryOperator<NodeSetup> change) {
         var gpus = MachineGpus.find(
                 System.getenv(), Optional.ofNullable(config.node().resources().get(Resources.GPU)));
         NodeSetup.setLibraryProperties(config);
         gpus.problem().ifPresent(LOG::warn);
-        NodeSetup setup = NodeSetup.ofNode(Capacity.withGpus(config, gpus));
+        NodeSetup setup = change.apply(NodeSetup.ofNode(Capacity.withGpus(config, gpus)));
         return start(setup, new NodeRole(setup), output, Optional.of(new GpuWatch(gpus)));
     }
 

@@ -19,7 +19,7 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
-/** The role of a node: it is a member of the cluster and may keep a replica of the control log. Tasks that its bodies submit go to nodes in shared mode. */
+/** The role of a node: it is a member of the cluster and may keep a replica of the control log. */
 record NodeRole(NodeSetup setup) implements ProcessRole {
     private static final Logger LOG = LazyLogger.of(NodeRole.class);
 

@@ -21,8 +21,8 @@ import io.mobula.call.Listener;
 import io.mobula.call.ProjectTokens;
 import io.mobula.call.Purpose;
 import io.mobula.call.TlsAnswering;
-import io.mobula.config.ExecutorConfig;
 import io.mobula.control.ControlClient;
+import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.durable.CopyRules;
 import io.mobula.core.id.ProcessId;
 import io.mobula.durable.NodeValues;
@@ -107,8 +107,7 @@ final class NodeServer implements AutoCloseable {
     /** A node with executors runs no code itself for those who lack the cluster's token. */
     private Gate.Verdict admit(Hello hello) {
         Gate.Verdict verdict = gate.admit(hello);
-        boolean hasExecutors =
-                gate.project().isEmpty() && setup.config().executor().mode() == ExecutorConfig.Mode.PER_JOB;
+        boolean hasExecutors = gate.project().isEmpty() && ExecutorLabels.areOn(setup.capacity());
         if (hasExecutors
                 && verdict instanceof Gate.Verdict.Admitted(ProcessId self)
                 && hello.purpose() instanceof Purpose.Session session

@@ -13,6 +13,7 @@ import io.mobula.call.Token;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
 import io.mobula.config.PortRange;
+import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
@@ -59,10 +60,18 @@ record NodeSetup(
         UUID cluster = ClusterAccess.cluster(config.cluster());
         Optional<Credentials> tls = NodeTls.load(config, Instant.now());
         ListenAddresses place = addresses.apply(config.node());
-        Demand ofNode = Capacity.of(config.node(), config.executor());
+        Demand ofNode = Capacity.of(config.node());
         Demand capacity =
                 bundle.map(resources -> Capacity.ofBundle(resources, ofNode)).orElse(ofNode);
         return new NodeSetup(config, cluster, new CompletableFuture<>(), tls, place, capacity, HostIdentity.here());
+    }
+
+    /** Without the label of executors, jobs send their work to the node itself. */
+    NodeSetup withoutExecutors() {
+        var rest = new Demand(capacity.amounts().stream()
+                .filter(amount -> !amount.resource().equals(ExecutorLabels.PER_JOB))
+                .toList());
+        return new NodeSetup(config, cluster, credential, tls, place, rest, host);
     }
 
     /** Commands belong to a library, which cannot read the configuration. */

@@ -29,7 +29,7 @@ final class PracticeParts implements ExecutorParts {
     private final TaskOutputs outputs;
 
     PracticeParts(MobulaConfig config) throws IOException {
-        capacity = Capacity.of(config.node(), config.executor());
+        capacity = Capacity.of(config.node());
         folder = config.node().dataDir().resolve("warm-up");
         code = CodeStore.open(folder.resolve("code"), Bytes.of(MAX_BYTES), jars);
         spans = SpanRing.inFile(folder, SPANS);

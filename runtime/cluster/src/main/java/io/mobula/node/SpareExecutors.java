@@ -1,6 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.config.ExecutorConfig;
+import io.mobula.core.control.ExecutorLabels;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;
 import java.time.Duration;
@@ -42,12 +43,13 @@ final class SpareExecutors {
     private Future<?> expiry = CompletableFuture.completedFuture(null);
     private boolean stopped;
 
-    SpareExecutors(ExecutorConfig config, ExecutorSetup setup, BiConsumer<ExecutorProcess, Integer> onExit) {
+    SpareExecutors(JobExecutors.Node node, ExecutorSetup setup, BiConsumer<ExecutorProcess, Integer> onExit) {
+        ExecutorConfig config = node.config().executor();
         this.setup = setup;
         this.onExit = onExit;
         this.keep = config.keep();
         // A process cannot change its account later.
-        boolean possible = config.mode() == ExecutorConfig.Mode.PER_JOB
+        boolean possible = ExecutorLabels.areOn(node.description().capacity())
                 && config.accounts().isEmpty();
         this.pool = new SparePool<>(possible ? config.spares() : 0, keep);
         var _ = later(FIRST_AFTER, this::adjust);

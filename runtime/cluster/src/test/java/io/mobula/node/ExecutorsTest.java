@@ -167,11 +167,7 @@ class ExecutorsTest {
     void aJobsProcessHasTheNodesFlagsAndSettingsButItsOwnHeapAndFolder() {
         var sources = new ConfigSources(
                 Optional.empty(),
-                List.of(
-                        "executor.mode=per-job",
-                        "executor.heap=96 MiB",
-                        "executor.flags=[\"-XX:+UseZGC\"]",
-                        "executor.niceness=5"),
+                List.of("executor.heap=96 MiB", "executor.flags=[\"-XX:+UseZGC\"]", "executor.niceness=5"),
                 Map.of("mobula.node.name", "left"),
                 Map.of());
         MobulaConfig config = MobulaConfig.load(sources);

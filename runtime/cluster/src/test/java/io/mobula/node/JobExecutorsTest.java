@@ -11,12 +11,14 @@ import io.mobula.config.MobulaConfig;
 import io.mobula.control.InMemoryControl;
 import io.mobula.control.JobSpec;
 import io.mobula.core.control.ControlEvent.Cause;
+import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.directory.Sample;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
+import io.mobula.core.message.Selector;
 import io.mobula.output.PendingLines;
 import io.mobula.output.TaskOutputs;
 import io.mobula.report.Span;
@@ -44,7 +46,8 @@ class JobExecutorsTest {
     @TempDir
     private Path folder;
 
-    private final NodeDescription description = new NodeDescription("one", "host", "", "", Demand.NONE, 1);
+    private final NodeDescription description = new NodeDescription(
+            "one", "host", "", "", new Demand(List.of(new Demand.Amount(ExecutorLabels.PER_JOB, Selector.PLENTY))), 1);
     private final InMemoryControl control = new InMemoryControl(description);
     private final SpanRing spans = SpanRing.inMemory(8);
     private EventLog events;
@@ -74,7 +77,6 @@ class JobExecutorsTest {
         MobulaConfig config = MobulaConfig.load(ConfigSources.none()
                 .withOverrides(List.of(
                         "node.data-dir=" + folder,
-                        "executor.mode=per-job",
                         "executor.spares=0",
                         "executor.flags=[\"" + String.join("\", \"", all) + "\"]")));
         var nobody = new Address.Unix(folder.resolve("nobody.sock"));

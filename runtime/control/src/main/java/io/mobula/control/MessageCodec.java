@@ -1,9 +1,9 @@
 package io.mobula.control;
 
 import com.google.protobuf.ByteString;
-import io.mobula.control.codec.ControlFormat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.control.codec.ControlFormat;
 import io.mobula.control.codec.RecordCodec;
 import io.mobula.control.proto.ToAgentProto;
 import io.mobula.control.proto.ToLeaderProto;
@@ -87,7 +87,9 @@ final class MessageCodec {
                         CommonProtos.id(beat.getCluster()),
                         beat.getInside() ? ToLeader.PekkoMembership.JOINED : ToLeader.PekkoMembership.NOT_JOINED,
                         new Progress(beat.getView(), beat.getDeaths(), beat.getSettled()),
-                        beat.getFollows().isEmpty() ? FollowReport.NOTHING : unpack(beat.getFollows(), FollowReport.class),
+                        beat.getFollows().isEmpty()
+                                ? FollowReport.NOTHING
+                                : unpack(beat.getFollows(), FollowReport.class),
                         confirmations);
             }
             case KNOCK ->

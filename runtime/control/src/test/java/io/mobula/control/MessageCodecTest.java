@@ -4,8 +4,8 @@ import static io.mobula.control.codec.ControlFormat.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.mobula.control.proto.ToLeaderProto;
 import io.mobula.api.error.ErrorCode;
+import io.mobula.control.proto.ToLeaderProto;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;

@@ -76,7 +76,7 @@ class BusyKeysProcessIT {
 
     @Test
     void aSendThatIsTooLargeIsRefusedAndHoldsUpNoOtherCall() throws Exception {
-        List<String> settings = List.of("api.port=off", "executor.mode=shared", "store.memory=16MiB");
+        List<String> settings = List.of("api.port=off", LocalCluster.WITHOUT_EXECUTORS, "store.memory=16MiB");
         try (LocalCluster cluster = LocalCluster.start(1, settings);
                 Mobula mobula = cluster.connect()) {
             ActorsByKey<Count> counts = mobula.byKey(Count.class, "counts").define(_ -> new Count(0));

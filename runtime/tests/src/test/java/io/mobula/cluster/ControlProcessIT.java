@@ -31,7 +31,7 @@ class ControlProcessIT {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = LocalCluster.start(3, 3, List.of("mobula.executor.mode=shared"));
+        cluster = LocalCluster.start(3, 3, List.of(LocalCluster.WITHOUT_EXECUTORS));
     }
 
     @AfterEach

@@ -43,7 +43,7 @@ class DeathsProcessIT {
     @BeforeAll
     static void start() throws Exception {
         cluster = LocalCluster.start(
-                3, List.of("mobula.executor.mode=shared", "mobula.driver.grace=" + DRIVER_GRACE.toMillis() + " ms"));
+                3, List.of(LocalCluster.WITHOUT_EXECUTORS, "mobula.driver.grace=" + DRIVER_GRACE.toMillis() + " ms"));
     }
 
     @AfterAll

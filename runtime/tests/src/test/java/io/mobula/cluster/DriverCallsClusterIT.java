@@ -41,7 +41,7 @@ class DriverCallsClusterIT {
         int pekkoPort = TestPorts.free();
         int raftPort = TestPorts.free();
         for (int i = 1; i <= count; i++)
-            nodes.add(NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
+            nodes.add(NodeDaemon.startWithoutExecutors(MobulaConfig.load(ConfigSources.none()
                     .withOverrides(List.of(
                             "cluster.id=" + cluster,
                             "cluster.token-file=" + token,
@@ -51,7 +51,6 @@ class DriverCallsClusterIT {
                             "node.unix-socket=off",
                             "node.cpus=2",
                             "node.data-dir=" + place.resolve("node-" + i),
-                            "executor.mode=shared",
                             "control.nodes=[\"node-1@127.0.0.1:" + pekkoPort + ":" + raftPort + "\"]",
                             "control.pekko-port=" + (i == 1 ? pekkoPort : 0),
                             "control.raft-port=" + (i == 1 ? raftPort : 0),

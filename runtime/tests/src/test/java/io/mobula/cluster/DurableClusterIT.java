@@ -89,7 +89,7 @@ class DurableClusterIT {
         boolean keeper = name.equals(NAMES.getFirst());
         nodes.put(
                 name,
-                NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
+                NodeDaemon.startWithoutExecutors(MobulaConfig.load(ConfigSources.none()
                         .withOverrides(List.of(
                                 "cluster.id=" + cluster,
                                 "cluster.token-file=" + place.resolve("token"),
@@ -99,7 +99,6 @@ class DurableClusterIT {
                                 "node.unix-socket=off",
                                 "node.cpus=2",
                                 "node.data-dir=" + place.resolve(name),
-                                "executor.mode=shared",
                                 "control.nodes=[\"node-1@127.0.0.1:" + pekkoPort + ":" + raftPort + "\"]",
                                 "control.pekko-port=" + (keeper ? pekkoPort : 0),
                                 "control.raft-port=" + (keeper ? raftPort : 0),

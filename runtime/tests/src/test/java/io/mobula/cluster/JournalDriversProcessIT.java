@@ -32,7 +32,7 @@ class JournalDriversProcessIT extends JournalContract {
     @BeforeAll
     @Timeout(240)
     static void start() throws Exception {
-        cluster = LocalCluster.start(3, List.of("executor.mode=shared", "control.node-timeout=30 s"));
+        cluster = LocalCluster.start(3, List.of(LocalCluster.WITHOUT_EXECUTORS, "control.node-timeout=30 s"));
         first = cluster.connect();
         second = cluster.connect();
         count(RunStorage.of(first).journal(), "early");

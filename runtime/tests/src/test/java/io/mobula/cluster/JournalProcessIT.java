@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JournalProcessIT {
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
     private static final List<String> SETTINGS =
-            List.of("tls.mode=on", "node.unix-socket=off", "executor.mode=shared", "control.node-timeout=30 s");
+            List.of("tls.mode=on", "node.unix-socket=off", LocalCluster.WITHOUT_EXECUTORS, "control.node-timeout=30 s");
 
     /** Connects as a command line does, which no node declares dead, and remembers the node that it dialed last. */
     private static final class Visitor implements JournalNodes {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class KeptFilesProcessIT {
     private static final List<String> SETTINGS =
-            List.of("executor.mode=shared", "control.node-timeout=30 s", "durable.unclaimed=1 minute");
+            List.of(LocalCluster.WITHOUT_EXECUTORS, "control.node-timeout=30 s", "durable.unclaimed=1 minute");
     private static final List<String> CONTROL = List.of("node-1", "node-2", "node-3");
     private static final Duration UNCLAIMED_LIMIT = Duration.ofMinutes(2);
 
@@ -74,7 +74,7 @@ class KeptFilesProcessIT {
                 "control.pekko-port=0",
                 "store.memory=64 MiB",
                 "node.data-dir=" + cluster.dir().resolve("nodes", name)));
-        return NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
+        return NodeDaemon.startWithoutExecutors(MobulaConfig.load(ConfigSources.none()
                 .withFile(cluster.dir().resolve("nodes", "node-4.conf"))
                 .withOverrides(settings)));
     }

@@ -187,7 +187,7 @@ class KeysProcessIT {
     @Test
     void aLargeSavedMapSurvivesItsNodeAndLeavesNoReplacedFiles() throws Exception {
         int paddingBytes = 100_000;
-        cluster = LocalCluster.start(2, List.of("api.port=off", "executor.mode=shared"));
+        cluster = LocalCluster.start(2, List.of("api.port=off", LocalCluster.WITHOUT_EXECUTORS));
         mobula = cluster.connect();
         // The directory spreads two actors over the two nodes.
         ActorHandle<Ledger> actor = Stream.generate(
@@ -221,7 +221,7 @@ class KeysProcessIT {
 
     @Test
     void callsThatWaitForAMissingNodeFollowANewVersionAndEndWithARemoval() throws Exception {
-        cluster = LocalCluster.start(2, List.of("api.port=off", "executor.mode=shared"));
+        cluster = LocalCluster.start(2, List.of("api.port=off", LocalCluster.WITHOUT_EXECUTORS));
         mobula = cluster.connect();
         ActorsByKey<Ledger> removed = mobula.byKey(Ledger.class, "removed");
         List<ActorsByKey<Ledger>> both = List.of(ledgers(), removed);

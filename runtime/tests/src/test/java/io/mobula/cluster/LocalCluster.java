@@ -39,6 +39,9 @@ public final class LocalCluster implements AutoCloseable {
             node.flags=["-XX:TieredStopAtLevel=1", \
             "-Djdk.tls.server.cipherSuites=TLS_CHACHA20_POLY1305_SHA256,TLS_AES_256_GCM_SHA384"]""";
 
+    /** The setting with which the nodes run the work of all jobs themselves, so that a test waits for no executor. */
+    static final String WITHOUT_EXECUTORS = NODE_FLAGS.replace("]", ", \"-Dtests.without-executors=true\"]");
+
     private record Kill(String node, long nanos) {}
 
     private final List<Kill> kills = new ArrayList<>();

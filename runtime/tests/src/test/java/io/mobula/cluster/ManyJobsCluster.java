@@ -34,13 +34,13 @@ public final class ManyJobsCluster implements AutoCloseable {
     private final List<NodeDaemon> nodes = new ArrayList<>();
     private final List<Attachment> idleDrivers = new ArrayList<>();
     private final UUID cluster = UUID.randomUUID();
-    private final String mode;
+    private final boolean hasExecutors;
     private final int pekkoPort;
     private final int raftPort;
 
     void startNode() {
         int i = nodes.size() + 1;
-        nodes.add(NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
+        MobulaConfig config = MobulaConfig.load(ConfigSources.none()
                 .withOverrides(List.of(
                         "cluster.id=" + cluster,
                         "cluster.token-file=" + place.resolve("token"),
@@ -50,20 +50,20 @@ public final class ManyJobsCluster implements AutoCloseable {
                         "node.unix-socket=off",
                         "node.cpus=2",
                         "node.data-dir=" + place.resolve("node-" + i),
-                        "executor.mode=" + mode,
                         "executor.spares=0",
                         "executor.heap=256 MiB",
                         "control.nodes=[\"node-1@127.0.0.1:" + pekkoPort + ":" + raftPort + "\"]",
                         "control.pekko-port=" + (i == 1 ? pekkoPort : 0),
                         "control.raft-port=" + (i == 1 ? raftPort : 0),
                         "control.node-timeout=10 s",
-                        "store.memory=64 MiB")))));
+                        "store.memory=64 MiB")));
+        nodes.add(hasExecutors ? NodeDaemon.start(config) : NodeDaemon.startWithoutExecutors(config));
     }
 
-    public ManyJobsCluster(Path place, String executorMode) throws Exception {
+    public ManyJobsCluster(Path place, boolean hasExecutors) throws Exception {
         this.place = place;
         Files.writeString(place.resolve("token"), TOKEN);
-        mode = executorMode;
+        this.hasExecutors = hasExecutors;
         pekkoPort = TestPorts.free();
         raftPort = TestPorts.free();
         for (int i = 1; i <= 3; i++) startNode();

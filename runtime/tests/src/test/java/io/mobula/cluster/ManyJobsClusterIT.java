@@ -47,7 +47,7 @@ class ManyJobsClusterIT {
 
     @Test
     void aJobUsesAnActorOfAnotherThatItsNodesHaveNeverHeardOf() throws Exception {
-        cluster = new ManyJobsCluster(place, "per-job");
+        cluster = new ManyJobsCluster(place, true);
         try (Mobula owner = cluster.connect(1);
                 Mobula user = cluster.connect(2)) {
             ActorHandle<Keeper> own =
@@ -85,7 +85,7 @@ class ManyJobsClusterIT {
 
     @Test
     void aTaskLearnsThatTheOwnerOfARefDiedBeforeItsNodeHeardOfThatJob() throws Exception {
-        cluster = new ManyJobsCluster(place, "per-job");
+        cluster = new ManyJobsCluster(place, true);
         try (Mobula user = cluster.connect(2)) {
             List<ObjectRef<byte[]>> hidden;
             try (Mobula owner = cluster.connect(1)) {
@@ -137,7 +137,7 @@ class ManyJobsClusterIT {
     @Test
     @Tag("drill")
     void aProgramReadsTheObjectsOfAnotherAlsoAfterBothHaveLostTheirHomes() throws Exception {
-        cluster = new ManyJobsCluster(place, "shared");
+        cluster = new ManyJobsCluster(place, false);
         try (Mobula owner = cluster.connect(2);
                 Mobula reader = cluster.connect(3)) {
             List<Integer> sizes = List.of(10, SIZE, 11, SIZE + 1);
@@ -156,7 +156,7 @@ class ManyJobsClusterIT {
 
     @Test
     void theObjectOfAnotherProgramEndsWithThatProgram() throws Exception {
-        cluster = new ManyJobsCluster(place, "shared");
+        cluster = new ManyJobsCluster(place, false);
         try (Mobula reader = cluster.connect(3)) {
             ObjectRef<byte[]> foreign;
             try (Mobula owner = cluster.connect(3)) {
@@ -188,9 +188,9 @@ class ManyJobsClusterIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"per-job", "shared"})
-    void aDetachedActorUsesNodesThatHaveNotHeardOfItsJob(String executorMode) throws Exception {
-        cluster = new ManyJobsCluster(place, executorMode);
+    @ValueSource(booleans = {true, false})
+    void aDetachedActorUsesNodesThatHaveNotHeardOfItsJob(boolean hasExecutors) throws Exception {
+        cluster = new ManyJobsCluster(place, hasExecutors);
         try (Mobula user = cluster.connect(1)) { // its home follows the job of each actor that it finds
             ActorHandle<Keeper> keeper =
                     user.actor().name("keeper").onNode("node-2").start(Keeper::new);

@@ -52,7 +52,7 @@ class RecoveryClusterIT extends RecoveryContract {
 
     private static NodeDaemon node(String name) {
         boolean keeper = name.equals("node-1");
-        return NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
+        return NodeDaemon.startWithoutExecutors(MobulaConfig.load(ConfigSources.none()
                 .withOverrides(List.of(
                         "cluster.id=" + CLUSTER,
                         "cluster.token-file=" + place.resolve("token"),
@@ -60,7 +60,6 @@ class RecoveryClusterIT extends RecoveryContract {
                         "node.host=" + HOST,
                         "node.port=0",
                         "node.unix-socket=off",
-                        "executor.mode=shared",
                         "node.cpus=2",
                         "node.data-dir=" + place.resolve(name),
                         "control.nodes=[\"node-1@" + HOST + ":" + pekkoPort + ":" + raftPort + "\"]",

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 public final class SharedCluster implements ParameterResolver, BeforeAllCallback {
     /** Jobs share the nodes' processes. Otherwise each test would wait for three executors to start. */
     private static final List<String> SETTINGS = List.of(
-            "mobula.executor.mode=shared",
+            LocalCluster.WITHOUT_EXECUTORS,
             "mobula.node.resources.licence=1",
             "mobula.placement.infeasible-grace=200 ms",
             "mobula.driver.grace=4 s",

@@ -96,7 +96,6 @@ class TlsClusterIT {
                 "node.name=" + name,
                 "node.host=127.0.0.1",
                 "node.unix-socket=off",
-                "executor.mode=shared",
                 "node.cpus=2",
                 "node.data-dir=" + place.resolve("data-" + name),
                 "store.memory=256 MiB",
@@ -106,7 +105,8 @@ class TlsClusterIT {
             settings.add("control.raft-port=" + ports[2]);
         }
         settings.addAll(List.of(tls));
-        return NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withOverrides(settings)));
+        return NodeDaemon.startWithoutExecutors(
+                MobulaConfig.load(ConfigSources.none().withOverrides(settings)));
     }
 
     private static Mobula connect() {

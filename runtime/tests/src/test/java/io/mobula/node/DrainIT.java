@@ -82,7 +82,7 @@ class DrainIT {
                         .map(one -> "\"" + one + "@127.0.0.1:" + ports.get(one).get(1) + ":"
                                 + ports.get(one).get(2) + "\"")
                         .toList());
-        NodeDaemon node = NodeDaemon.start(MobulaConfig.load(ConfigSources.none()
+        NodeDaemon node = NodeDaemon.startWithoutExecutors(MobulaConfig.load(ConfigSources.none()
                 .withOverrides(List.of(
                         "cluster.id=" + cluster,
                         "cluster.token-file=" + place.resolve("token"),
@@ -90,7 +90,6 @@ class DrainIT {
                         "node.host=127.0.0.1",
                         "node.port=" + own.get(0),
                         "node.unix-socket=off",
-                        "executor.mode=shared",
                         "node.cpus=2",
                         "node.data-dir=" + place.resolve(name),
                         "store.memory=64 MiB",

@@ -27,7 +27,7 @@ class JShellClusterIT {
 
     @BeforeAll
     static void start() throws Exception {
-        node = LoneNode.start(place, "executor.mode=per-job", "executor.heap=256 MiB");
+        node = LoneNode.start(place, true, "executor.heap=256 MiB");
         shell = open();
     }
 

@@ -25,6 +25,10 @@ final class LoneNode implements AutoCloseable {
 
     /** @param more settings, such as {@code store.memory=64 MiB} */
     static LoneNode start(Path place, String... more) throws IOException {
+        return start(place, false, more);
+    }
+
+    static LoneNode start(Path place, boolean hasExecutors, String... more) throws IOException {
         var settings = new ArrayList<>(List.of(
                 "cluster.id=" + UUID.randomUUID(),
                 "cluster.token-file=" + Files.writeString(place.resolve("token"), TOKEN),
@@ -32,14 +36,13 @@ final class LoneNode implements AutoCloseable {
                 "node.host=127.0.0.1",
                 "node.port=0",
                 "node.unix-socket=off",
-                "executor.mode=shared",
                 "node.cpus=2",
                 "node.data-dir=" + place.resolve("one"),
                 "store.memory=256 MiB",
                 "placement.infeasible-grace=200 ms"));
         settings.addAll(List.of(more));
-        return new LoneNode(
-                NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withOverrides(settings))));
+        MobulaConfig config = MobulaConfig.load(ConfigSources.none().withOverrides(settings));
+        return new LoneNode(hasExecutors ? NodeDaemon.start(config) : NodeDaemon.startWithoutExecutors(config));
     }
 
     ConnectOptions options() {

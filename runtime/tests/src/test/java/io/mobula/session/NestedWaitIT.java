@@ -58,11 +58,10 @@ class NestedWaitIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shared", "per-job"})
-    void aWaitForAnActorIsReportedOnceAndABusyQueueIsNot(String mode, @TempDir Path place) throws Exception {
+    @ValueSource(booleans = {false, true})
+    void aWaitForAnActorIsReportedOnceAndABusyQueueIsNot(boolean hasExecutors, @TempDir Path place) throws Exception {
         Gate gate = Gate.in(Files.createDirectory(place.resolve("gate")));
-        try (LoneNode node = LoneNode.start(
-                        place, "node.unix-socket=auto", "executor.mode=" + mode, "executor.heap=256 MiB");
+        try (LoneNode node = LoneNode.start(place, hasExecutors, "node.unix-socket=auto", "executor.heap=256 MiB");
                 Mobula mobula = Mobula.connect(node.options().withTaskOutput(TaskOutput.SHOWN))) {
             ActorHandle<Counter> holder = mobula.actor().name("holder").cpus(1).start(() -> new Counter());
             holder.call(Counter::value).get();

@@ -28,8 +28,21 @@ import org.junit.jupiter.api.Test;
 /** The format finds the form of a type only when a message has it. This test finds each type without a form. */
 class MessageRecordsTest {
     private static final Set<Type> PLAIN = Set.of(
-            boolean.class, Boolean.class, int.class, Integer.class, long.class, Long.class, double.class, Double.class,
-            OptionalLong.class, String.class, ByteString.class, byte[].class, Duration.class, Instant.class, UUID.class);
+            boolean.class,
+            Boolean.class,
+            int.class,
+            Integer.class,
+            long.class,
+            Long.class,
+            double.class,
+            Double.class,
+            OptionalLong.class,
+            String.class,
+            ByteString.class,
+            byte[].class,
+            Duration.class,
+            Instant.class,
+            UUID.class);
     private static final Set<Type> CONTAINERS = Set.of(Optional.class, List.class, Set.class, Map.class);
     private static final Set<Type> CONVERTED_FOR_ATTACH = Set.of(Token.class, WatchAsk.Filter.class);
 
@@ -59,7 +72,8 @@ class MessageRecordsTest {
         Optional<Conversion<?, ?>> conversion = ControlFormat.conversionOf(type);
         if (conversion.isPresent()) visit(conversion.get().sent());
         else if (type.isRecord()) for (RecordComponent part : type.getRecordComponents()) visit(part.getGenericType());
-        else if (type.isSealed() && type.isInterface()) List.of(type.getPermittedSubclasses()).forEach(this::visit);
+        else if (type.isSealed() && type.isInterface())
+            List.of(type.getPermittedSubclasses()).forEach(this::visit);
         else if (!type.isEnum()) withoutForm.add(type);
     }
 }

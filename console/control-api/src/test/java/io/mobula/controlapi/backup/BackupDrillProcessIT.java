@@ -192,10 +192,9 @@ class BackupDrillProcessIT {
                 "--nodes=3",
                 "--control=3",
                 "--cpus=2",
-                "--set=executor.mode=shared",
                 "--set=api.port=off",
                 "--set=control.node-timeout=20s",
-                "--set=node.flags=[\"-XX:TieredStopAtLevel=1\"]");
+                "--set=node.flags=[\"-XX:TieredStopAtLevel=1\", \"-Dtests.without-executors=true\"]");
         var output = new StringJoiner("\n");
         assertTrue(
                 supervisor.inputReader().lines().peek(output::add).anyMatch(line -> line.contains("Stop it: ")),

@@ -69,7 +69,8 @@ class BackupProcessIT {
     @BeforeAll
     static void start() throws IOException {
         Files.writeString(folder.resolve("token"), TOKEN);
-        node = NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withFile(settings("saved", UUID.randomUUID()))));
+        node = NodeDaemon.startWithoutExecutors(
+                MobulaConfig.load(ConfigSources.none().withFile(settings("saved", UUID.randomUUID()))));
         mobula = Mobula.connect(ConnectOptions.to(node.address()).withToken(TOKEN));
     }
 
@@ -84,7 +85,7 @@ class BackupProcessIT {
                 mobula {
                   cluster { id = "%s", token-file = token }
                   node { name = %s, data-dir = %2$s, host = "127.0.0.1", unix-socket = off }
-                  executor.mode = shared, store.memory = 64 MiB, api.port = off
+                  store.memory = 64 MiB, api.port = off
                 }
                 """.formatted(cluster, name));
     }
@@ -139,7 +140,7 @@ class BackupProcessIT {
                     .contains("exists already"));
         }
         for (int starts = 0; starts < 2; starts++)
-            try (var restored = NodeDaemon.start(
+            try (var restored = NodeDaemon.startWithoutExecutors(
                             MobulaConfig.load(ConfigSources.none().withFile(settings)));
                     Mobula session =
                             Mobula.connect(ConnectOptions.to(restored.address()).withToken(TOKEN))) {
@@ -207,7 +208,7 @@ class BackupProcessIT {
 
     @Test
     void aDetachedActorGetsItsCodeFromTheValuesOfItsOwnNode(@TempDir Path target) throws IOException {
-        try (var saved = NodeDaemon.start(
+        try (var saved = NodeDaemon.startWithoutExecutors(
                         MobulaConfig.load(ConfigSources.none().withFile(settings("before", UUID.randomUUID()))));
                 Mobula session =
                         Mobula.connect(ConnectOptions.to(saved.address()).withToken(TOKEN))) {
@@ -219,8 +220,8 @@ class BackupProcessIT {
         try (BackupArchive archive = at(target).openArchive()) {
             RestoreTarget.ofNode(settings).restore(archive, new RestoredRecords(true));
         }
-        try (var restored =
-                NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withFile(settings)))) {
+        try (var restored = NodeDaemon.startWithoutExecutors(
+                MobulaConfig.load(ConfigSources.none().withFile(settings)))) {
             // A program would bring the same code, so the actor must have started before one connects.
             while (true) {
                 var actor = ListingClient.list(

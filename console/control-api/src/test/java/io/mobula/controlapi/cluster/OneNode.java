@@ -39,9 +39,9 @@ public final class OneNode implements AutoCloseable {
                 "node.unix-socket=off",
                 "node.cpus=2",
                 "node.data-dir=" + folder.resolve("one"),
-                "executor.mode=shared",
                 "store.memory=64 MiB");
-        node = NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withOverrides(settings)));
+        node = NodeDaemon.startWithoutExecutors(
+                MobulaConfig.load(ConfigSources.none().withOverrides(settings)));
         api = ApiFixture.on(new Target(node.address(), TOKEN, Optional.empty()), Services.installed());
     }
 

@@ -14,6 +14,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Projects;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.credential.Role;
+import io.mobula.node.NodeDaemon;
 import io.mobula.workflow.Workflows;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -98,7 +99,7 @@ class CommandRolesClusterIT {
 
     @BeforeAll
     static void start() throws IOException {
-        teams = new TwoTeams(folder, "executor.mode=shared");
+        teams = new TwoTeams(folder, NodeDaemon::startWithoutExecutors);
         sales = Mobula.connect(teams.as(TwoTeams.TOKEN).withProject("sales"));
         sales.secrets().set(HIDDEN, "a value");
         assertEquals("x", Workflows.on(sales).start(TeamWork.PAYROLL, "x").result());

@@ -3,6 +3,7 @@ package io.mobula.controlapi.roles;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.node.NodeDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class TeamTokensTest {
 
     @BeforeAll
     static void start() throws Exception {
-        teams = new TwoTeams(folder, "executor.mode=shared");
+        teams = new TwoTeams(folder, NodeDaemon::startWithoutExecutors);
         ofAds = teams.token("of-ads", "ads=admin");
         ofBoth = teams.token("of-both", "ads=runner,sales=runner");
     }

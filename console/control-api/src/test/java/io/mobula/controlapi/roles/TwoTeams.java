@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The node {@code one} in this JVM, with the projects {@code sales} and {@code ads}. */
@@ -51,6 +52,10 @@ final class TwoTeams implements AutoCloseable {
     private final Optional<ReadableClassPath> forAccounts;
 
     TwoTeams(Path folder, String... more) throws IOException {
+        this(folder, NodeDaemon::start, more);
+    }
+
+    TwoTeams(Path folder, Function<MobulaConfig, NodeDaemon> starter, String... more) throws IOException {
         this.folder = folder;
         boolean hasAccounts = Stream.of(more).anyMatch(setting -> setting.startsWith("executor.accounts."));
         forAccounts = hasAccounts ? Optional.of(new ReadableClassPath()) : Optional.empty();
@@ -64,12 +69,11 @@ final class TwoTeams implements AutoCloseable {
                 "node.cpus=4",
                 "node.data-dir=" + folder.resolve("one"),
                 "api.port=off",
-                "executor.mode=per-job",
                 "executor.spares=0",
                 "executor.memory-floor=0",
                 "store.memory=64 MiB"));
         settings.addAll(List.of(more));
-        node = NodeDaemon.start(MobulaConfig.load(ConfigSources.none().withOverrides(settings)));
+        node = starter.apply(MobulaConfig.load(ConfigSources.none().withOverrides(settings)));
         admin = Mobula.connect(as(TOKEN));
         for (String project : List.of("sales", "ads"))
             RunStorage.of(admin).projects().create(Project.named(new ProjectName(project)));

@@ -1,7 +1,6 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.config.CompilerFlags;
-import io.mobula.config.ExecutorConfig;
 import io.mobula.config.JvmFlags;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.NodeConfig;
@@ -84,7 +83,7 @@ public record JvmCommand(Path java, String classPath, Optional<Path> aotCache, L
     public static JvmCommand node(MobulaConfig config) {
         NodeConfig node = config.node();
         List<String> flags = new ArrayList<>(CompilerFlags.forCachedCode());
-        if (config.executor().mode() == ExecutorConfig.Mode.PER_JOB) flags.addAll(CompilerFlags.WITHOUT_USER_CODE);
+        flags.addAll(CompilerFlags.WITHOUT_USER_CODE);
         flags.addAll(LEAN);
         if (System.getProperty("os.name").equals("Linux")) flags.addAll(TRIMMED_MEMORY);
         flags.addAll(List.of(

@@ -7,7 +7,6 @@ import io.mobula.api.spi.ProcessLock;
 import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.config.ConfigSources;
-import io.mobula.config.ExecutorConfig;
 import io.mobula.config.MobulaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +90,7 @@ public final class LocalNodePool implements NodeProvider.Pool {
                 .and(Resources.CPU, config.node().cpus())
                 .memory(Bytes.of(config.node().memoryBytes()));
         var labels = new HashMap<>(config.node().labels());
-        labels.put("executor", config.executor().mode() == ExecutorConfig.Mode.PER_JOB ? "per-job" : "shared");
+        labels.put("executor", "per-job");
         return new NodeProvider.NodeType(name, resources, labels);
     }
 

@@ -10,7 +10,6 @@ import io.mobula.config.MobulaConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -47,10 +46,8 @@ class JvmCommandTest {
     }
 
     @Test
-    void onlyANodeWithoutUserCodeDelaysTheOptimisingCompiler() {
+    void aNodeDelaysTheOptimisingCompiler() {
         assertTrue(JvmCommand.node(node()).flags().containsAll(CompilerFlags.WITHOUT_USER_CODE));
-        List<String> shared = JvmCommand.node(node("executor.mode=shared")).flags();
-        assertTrue(Collections.disjoint(shared, CompilerFlags.WITHOUT_USER_CODE), shared.toString());
     }
 
     private static MobulaConfig node(String... settings) {

@@ -28,7 +28,8 @@ public final class AttachCodec {
     /** A filter without its predicate, which only the node sets. An empty job or name matches all tasks. */
     private record SentFilter(String job, Optional<TaskRow.State> state, String name, boolean skipsUnlisted) {
         static SentFilter of(WatchAsk.Filter filter) {
-            return new SentFilter(filter.job().orElse(""), filter.state(), filter.name().orElse(""), filter.skipsUnlisted());
+            return new SentFilter(
+                    filter.job().orElse(""), filter.state(), filter.name().orElse(""), filter.skipsUnlisted());
         }
 
         WatchAsk.Filter filter() {
@@ -80,10 +81,12 @@ public final class AttachCodec {
     /** Refuses impossible numbers, and limits the size of the answer. */
     private static ToNode checked(ToNode message) {
         return switch (message) {
-            case ToNode.ResumeJob resume when resume.confirmed() < 0 || resume.confirmed() > resume.known().deaths() ->
+            case ToNode.ResumeJob resume
+            when resume.confirmed() < 0 || resume.confirmed() > resume.known().deaths() ->
                 throw new IllegalArgumentException(
                         "it has heard " + resume.known().deaths() + " deaths and confirms " + resume.confirmed());
-            case ToNode.Submitted(SubmitAsk.Read read) when hasNegativeNumber(read) ->
+            case ToNode.Submitted(SubmitAsk.Read read)
+            when hasNegativeNumber(read) ->
                 throw new IllegalArgumentException("a request for output with a negative number");
             case ToNode.Memory(int top) -> new ToNode.Memory(Math.clamp(top, 0, MemoryReports.MAX_OBJECTS));
             case ToNode.Watch(WatchAsk ask) -> new ToNode.Watch(limited(ask));
@@ -101,7 +104,8 @@ public final class AttachCodec {
 
     private static WatchAsk limited(WatchAsk ask) {
         return switch (ask) {
-            case WatchAsk.Tasks tasks -> new WatchAsk.Tasks(tasks.filter(), tasks.scope(), tasks.after(), limited(tasks.most()));
+            case WatchAsk.Tasks tasks ->
+                new WatchAsk.Tasks(tasks.filter(), tasks.scope(), tasks.after(), limited(tasks.most()));
             case WatchAsk.Objects(int most) -> new WatchAsk.Objects(limited(most));
             case WatchAsk.Events(long after, long since, int most) -> new WatchAsk.Events(after, since, limited(most));
             case WatchAsk.Spans(int most) -> new WatchAsk.Spans(limited(most));

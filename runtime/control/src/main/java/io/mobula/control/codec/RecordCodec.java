@@ -1,12 +1,9 @@
 package io.mobula.control.codec;
 
-import io.mobula.control.proto.EarlierDeathsProto;
-import io.mobula.core.control.ControlEvent.EarlierDeaths;
-import io.mobula.core.id.ProcessSet;
-import java.util.ArrayList;
 import io.mobula.control.proto.BlamedActorsProto;
 import io.mobula.control.proto.CodePartProto;
 import io.mobula.control.proto.DeathProto;
+import io.mobula.control.proto.EarlierDeathsProto;
 import io.mobula.control.proto.ExecutorProto;
 import io.mobula.control.proto.JobProto;
 import io.mobula.control.proto.ListedNodeProto;
@@ -18,16 +15,19 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
+import io.mobula.core.control.ControlEvent.EarlierDeaths;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.Release;
 import io.mobula.core.id.ActorId;
+import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.PushId;
 import io.mobula.core.message.Share;
 import io.mobula.wire.CommonProtos;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,9 +91,8 @@ public final class RecordCodec {
     }
 
     public static ViewProto view(ClusterView view) {
-        var proto = ViewProto.newBuilder()
-                .setVersion(view.version())
-                .addAllOffers(DrainCodec.encodeOffers(view.offers()));
+        var proto =
+                ViewProto.newBuilder().setVersion(view.version()).addAllOffers(DrainCodec.encodeOffers(view.offers()));
         for (ClusterView.Node node : view.nodes()) proto.addNodes(listed(node));
         for (Draining draining : view.draining()) proto.addDraining(DrainCodec.encode(draining));
         for (ClusterView.Executor executor : view.executors()) proto.addExecutors(executor(executor));
@@ -115,9 +114,7 @@ public final class RecordCodec {
         return new ClusterView(
                         proto.getVersion(),
                         proto.getNodesList().stream().map(RecordCodec::listed).toList(),
-                        proto.getDrainingList().stream()
-                                .map(DrainCodec::decode)
-                                .toList(),
+                        proto.getDrainingList().stream().map(DrainCodec::decode).toList(),
                         proto.getExecutorsList().stream()
                                 .map(RecordCodec::executor)
                                 .toList())

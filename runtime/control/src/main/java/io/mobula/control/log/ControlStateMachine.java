@@ -1,12 +1,12 @@
 package io.mobula.control.log;
 
-import io.mobula.control.codec.ControlFormat;
-import io.mobula.core.control.EntryAnswer;
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.control.codec.ControlFormat;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.control.codec.SnapshotCodec;
 import io.mobula.control.proto.ControlSnapshotProto;
 import io.mobula.core.control.ControlState;
+import io.mobula.core.control.EntryAnswer;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.mobula.control.log;
 
-import io.mobula.control.codec.ControlFormat;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
+import io.mobula.control.codec.ControlFormat;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.core.control.ControlEntry;

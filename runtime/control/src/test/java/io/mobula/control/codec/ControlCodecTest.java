@@ -122,7 +122,8 @@ class ControlCodecTest {
         var answer = new EntryAnswer(
                 Optional.of(NODE), List.of(new DirectoryReply.Done(), new DirectoryReply.Refused("why")));
         assertEquals(answer, FORMAT.decode(FORMAT.encode(answer, EntryAnswer.class), EntryAnswer.class));
-        assertEquals(EntryAnswer.NONE, FORMAT.decode(FORMAT.encode(EntryAnswer.NONE, EntryAnswer.class), EntryAnswer.class));
+        assertEquals(
+                EntryAnswer.NONE, FORMAT.decode(FORMAT.encode(EntryAnswer.NONE, EntryAnswer.class), EntryAnswer.class));
     }
 
     @Test

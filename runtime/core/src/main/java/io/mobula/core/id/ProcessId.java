@@ -13,7 +13,7 @@ public record ProcessId(Kind kind, int number, int executor, int incarnation) im
         DRIVER
     }
 
-    /** Executor 0 of a node: the daemon itself, which runs user code in {@code executor.mode=shared}. */
+    /** Executor 0 of a node: the daemon itself. */
     public static ProcessId node(int number, int incarnation) {
         return new ProcessId(Kind.NODE, number, 0, incarnation);
     }

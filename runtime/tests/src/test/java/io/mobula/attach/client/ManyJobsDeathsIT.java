@@ -32,7 +32,7 @@ class ManyJobsDeathsIT {
 
     @BeforeEach
     void start() throws Exception {
-        cluster = new ManyJobsCluster(place, "shared");
+        cluster = new ManyJobsCluster(place, false);
     }
 
     @AfterEach

@@ -3,8 +3,8 @@ package io.mobula.wire.message;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import java.util.Optional;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Sends the values of a type as those of another type. */

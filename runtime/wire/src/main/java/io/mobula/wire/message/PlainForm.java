@@ -1,9 +1,9 @@
 package io.mobula.wire.message;
 
-import io.mobula.api.spi.ProjectName;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import io.mobula.api.spi.ProjectName;
 import io.mobula.core.id.ProcessId;
 import java.io.IOException;
 import java.time.Duration;

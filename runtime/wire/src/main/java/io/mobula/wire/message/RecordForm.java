@@ -45,7 +45,8 @@ final class RecordForm implements Form {
     @Override
     public void write(Object value, CodedOutputStream out) throws IOException {
         List<?> known = direct.components(value);
-        if (known != null && known.size() != parts.size()) throw new IllegalStateException("Name all components of " + constructor);
+        if (known != null && known.size() != parts.size())
+            throw new IllegalStateException("Name all components of " + constructor);
         try {
             for (int i = 0; i < parts.size(); i++) {
                 Part part = parts.get(i);

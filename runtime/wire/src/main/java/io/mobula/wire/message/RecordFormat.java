@@ -85,7 +85,8 @@ public final class RecordFormat {
     private Form classForm(Class<?> type) {
         for (PlainForm plain : PlainForm.values()) if (plain.types.contains(type)) return plain;
         Optional<Conversion<?, ?>> own = conversions.apply(type);
-        if (own.isPresent()) return new ConvertedForm(own.get(), formOf(own.get().sent()));
+        if (own.isPresent())
+            return new ConvertedForm(own.get(), formOf(own.get().sent()));
         if (type.isRecord()) return new RecordForm(type, this, direct);
         if (type.isEnum()) return new EnumForm(List.of(type.getEnumConstants()));
         if (type.isSealed()) return new SealedForm(List.copyOf(recordsOf(type).values()), this);
