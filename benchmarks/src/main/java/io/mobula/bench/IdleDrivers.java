@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Measures what an idle driver costs its home and another node. 100 drivers of this JVM connect over TCP to the first of two nodes in shared mode. Works only on Linux. */
+/** Measures what an idle driver costs its home and another node. 100 drivers of this JVM connect over TCP to the first of two nodes, which have no executors, so that only the connections count. Works only on Linux. */
 final class IdleDrivers {
     private static final List<Benchmark> CONNECTED = rows("connected");
     private static final List<Benchmark> USED = rows("after a task on the other node");
@@ -39,8 +39,14 @@ final class IdleDrivers {
     private static void measure(Harness bench, Results results) throws IOException, InterruptedException {
         int count = bench.timing().size(100, 20);
         var drivers = new ArrayList<Mobula>();
-        try (var cluster =
-                LocalCluster.start(2, 2, Map.of(), "--set", "executor.mode=shared", "--set", "node.unix-socket=off")) {
+        try (var cluster = LocalCluster.start(
+                2,
+                2,
+                Map.of(),
+                "--set",
+                "node.flags=[\"-Dtests.without-executors=true\"]",
+                "--set",
+                "node.unix-socket=off")) {
             List<SupervisorState.Node> nodes = cluster.nodes();
             var options = ConnectOptions.to(nodes.getFirst().address()).withDirectory(cluster.folder());
             try {
