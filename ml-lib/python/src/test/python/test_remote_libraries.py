@@ -241,6 +241,26 @@ def test_ranks_whose_checkpoints_differ_fail_in_a_training_run_and_in_a_trial():
         once("shards", lambda _, trial: loop(trial), workers=2, cpus=0.5)
 
 
+def test_a_trial_fails_instead_of_losing_the_part_of_a_rank():
+    def save_folders(_, trial):
+        folder = Path(f"of-rank-{trial.rank}")
+        folder.mkdir()
+        (folder / "weights").write_text(f"shard {trial.rank}" if has_shards else "the same")
+        trial.report(score=1, checkpoint=folder)
+
+    def add_shards(_, trial):
+        trial.report(score=1)
+        trial.add_checkpoint(trial.rank)
+
+    has_shards = False
+    once("equal-folders", save_folders, workers=2, cpus=0.5)
+    has_shards = True
+    with pytest.raises(mobula.MobulaError, match="rank 1 has reported another checkpoint than rank 0"):
+        once("folders", save_folders, workers=2, cpus=0.5)
+    with pytest.raises(mobula.MobulaError, match="Rank 1 cannot add a checkpoint"):
+        once("added", add_shards, workers=2, cpus=0.5)
+
+
 def test_a_rank_uses_refs_and_tasks():
     def loop(worker, rows):
         worker.report(total=get(echo.options(num_cpus=0).remote(sum(rows))), checkpoint=rows)  # a rank lends no CPU

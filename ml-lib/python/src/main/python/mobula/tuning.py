@@ -112,7 +112,12 @@ class Trial(Suggestions):
 
     def add_checkpoint(self, checkpoint: Any) -> None:
         """Saves the state of the last report. It also works after that report has raised `TrialStopped`."""
-        if self.rank == 0 and (reason := ask("add_checkpoint", _saved(checkpoint))) is not None:
+        if self.rank > 0:
+            raise ValueError(
+                f"Rank {self.rank} cannot add a checkpoint, because only that of rank 0 is saved."
+                " Gather the whole state in rank 0, and call add_checkpoint only there"
+            )
+        if (reason := ask("add_checkpoint", _saved(checkpoint))) is not None:
             raise TrialStopped(reason)
 
     def _send(self, kind: str, metrics: Mapping[str, object], more: Mapping[str, object], checkpoint: Any) -> None:
@@ -123,8 +128,9 @@ class Trial(Suggestions):
                 if plain_metrics({twice: merged[twice]}) != plain_metrics({twice: part[twice]}):
                     raise ValueError(f"The report has the metric {twice!r} twice")
             merged.update(part)
-        if self.size > 1 and checkpoint is not None and not isinstance(checkpoint, os.PathLike):
-            ask("checksum", rank_states.checksum(checkpoint))
+        if self.size > 1 and checkpoint is not None:
+            is_folder = isinstance(checkpoint, os.PathLike)
+            ask("checksum", rank_states.of_folder(checkpoint) if is_folder else rank_states.checksum(checkpoint))
         state = [] if checkpoint is None or self.rank > 0 else [_saved(checkpoint)]
         self._stop_reason = ask(kind, plain_metrics(merged), *state)
         self._iteration += 1

@@ -1,11 +1,13 @@
 """Tells whether the ranks of a group report the same state. Their pickles may differ although it is the same."""
 
 import ctypes
+import os
 import pickle
 import sys
 import types
 import zlib
 from collections.abc import Mapping
+from pathlib import Path
 from typing import Any
 
 from mobula._values.values import is_numpy
@@ -34,6 +36,17 @@ def checksum(state: object) -> int:
         elif id(part) not in seen:
             seen[id(part)] = part
             todo += _inside(part)
+    return total
+
+
+def of_folder(folder: os.PathLike[str]) -> int:
+    """Covers the names and the bytes of its files."""
+    total = 0
+    for file in sorted(filter(Path.is_file, Path(folder).rglob("*"))):
+        total = zlib.crc32(bytes(file.relative_to(folder)), total)
+        with file.open("rb") as opened:
+            while piece := opened.read(1 << 20):
+                total = zlib.crc32(piece, total)
     return total
 
 
