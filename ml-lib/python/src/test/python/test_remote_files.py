@@ -11,6 +11,7 @@ import pytest
 from remote_tools import CLUSTER, LIMIT_SECONDS
 
 import mobula
+from mobula._protocol import packing
 from mobula._values import moved_paths, pickles
 
 MAIN = """
@@ -552,6 +553,16 @@ def test_a_path_in_the_result_of_a_step_or_a_rank_is_that_of_whoever_reads_it(mo
     passed_on = memoryview(b"".join(pickles.Pickle(pickles.load(result)).pieces()))
     monkeypatch.setattr(moved_paths, "_folders", ("/shop", "/cache/2/files"))
     assert pickles.load(passed_on) == {"table": Path("/cache/2/files/out.csv")}
+
+
+def test_a_path_in_a_plain_result_is_that_of_whoever_reads_it(monkeypatch):
+    monkeypatch.setattr(moved_paths, "_folders", ("/shöp", "/cache/1/files"))
+    others = ['say "/shöp/a"', "/shöpping", "\\"]
+    result = packing.data_result(None, {"tables": ['/cache/1/files/"a".csv'], "others": others}, "The result", 1)
+    monkeypatch.setattr(moved_paths, "_folders", None)
+    assert packing.load(result) == {"tables": ['/shöp/"a".csv'], "others": others}
+    monkeypatch.setattr(moved_paths, "_folders", ("/shöp", "/cache/2/files"))
+    assert packing.load(result) == {"tables": ['/cache/2/files/"a".csv'], "others": others}
 
 
 def test_only_paths_into_the_folder_change_in_a_worker_and_they_change_back(monkeypatch):

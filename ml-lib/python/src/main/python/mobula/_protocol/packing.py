@@ -139,7 +139,8 @@ def data_result(connection: "Connection", result: object, subject: str, call: in
     encoder = values.Encoder()
     encoded = encoder.encode(result, subject)
     result_type = values.pickled_type(encoded)
-    return Value([], [_blob(connection, one, call, result_type) for one in encoder.blobs], values.to_json(encoded))
+    text = moved_paths.in_json(values.to_json(encoded).decode(), moved_paths.there)
+    return Value([], [_blob(connection, one, call, result_type) for one in encoder.blobs], text.encode())
 
 
 def load(value: Value) -> Any:
@@ -155,7 +156,7 @@ def load(value: Value) -> Any:
             return _unpickled(blobs[tag[1]], value.held[tag[2] : tag[3]])
         return values.decode(tag, blobs)
 
-    return values.from_json(value.data.decode(), decode)
+    return values.from_json(moved_paths.in_json(value.data.decode(), moved_paths.here), decode)
 
 
 def _unpickled(blob: Loan | bytearray, held: list[Held]) -> Any:

@@ -4,6 +4,7 @@ All pickles between processes have the program's paths. Such a worker exchanges 
 It edits the opcodes, because `pickle` has no hook for a text.
 """
 
+import json
 import os
 import pickle
 import re
@@ -11,6 +12,7 @@ import struct
 from collections.abc import Callable
 
 _TEXTS = ("SHORT_BINUNICODE", "BINUNICODE", "BINUNICODE8")
+_JSON_PATH = re.compile(r'(?<!\\)"/(?:[^"\\]|\\.)*"')
 _PLACEHOLDER_SECONDS = 34_401_906
 _folders: tuple[str, str] | None = None
 """The program's folder and this worker's copy."""
@@ -66,6 +68,11 @@ def leaving(stream: bytes) -> bytes:
     if _folders is None or _folders[1].encode() not in stream:
         return stream
     return _with_texts(stream, there)
+
+
+def in_json(text: str, change: Callable[[str], str]) -> str:
+    """Applies `here` or `there` to the paths in a value that travels without a pickle."""
+    return text if _folders is None else _JSON_PATH.sub(lambda path: json.dumps(change(json.loads(path[0]))), text)
 
 
 def _with_texts(stream: bytes, change: Callable[[str], str]) -> bytes:
