@@ -33,11 +33,22 @@ assert create(port, 0).listener is None, "a second group shares the server"
 """
 
 
-@pytest.mark.parametrize("first", ["", "import torch.distributed.rendezvous"])
-def test_the_server_listens_only_on_the_address_of_rank_0(tmp_path, first):
-    (package := tmp_path / "torch" / "distributed").mkdir(parents=True)
+def run_rank(folder, module, first=""):
+    (package := folder / "torch" / "distributed").mkdir(parents=True)
     (package.parent / "__init__.py").touch()
     (package / "__init__.py").touch()
-    (package / "rendezvous.py").write_text(_RENDEZVOUS)
-    variables = os.environ | {"PYTHONPATH": os.pathsep.join([str(tmp_path), *sys.path])}
-    subprocess.run([sys.executable, "-c", _RANK.format(first=first)], env=variables, check=True)
+    (package / "rendezvous.py").write_text(module)
+    variables = os.environ | {"PYTHONPATH": os.pathsep.join([str(folder), *sys.path])}
+    command = [sys.executable, "-c", _RANK.format(first=first)]
+    return subprocess.run(command, env=variables, capture_output=True, text=True)
+
+
+@pytest.mark.parametrize("first", ["", "import torch.distributed.rendezvous"])
+def test_the_server_listens_only_on_the_address_of_rank_0(tmp_path, first):
+    ended = run_rank(tmp_path, _RENDEZVOUS, first)
+    assert ended.returncode == 0, ended.stderr
+
+
+def test_a_server_that_cannot_stay_on_loopback_does_not_start(tmp_path):
+    ended = run_rank(tmp_path, _RENDEZVOUS.replace(', master_listen_fd=None)"""', ')"""'))
+    assert "Install PyTorch 2.1 or newer" in ended.stderr

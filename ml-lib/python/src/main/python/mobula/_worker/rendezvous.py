@@ -8,6 +8,7 @@ from types import ModuleType
 from typing import Any
 
 _MODULE = "torch.distributed.rendezvous"
+_LOOPBACK = ("127.0.0.1", "::1", "localhost")
 
 
 def confine() -> None:
@@ -36,12 +37,19 @@ class _Finder:
 
 def _bind_stores_of(module: ModuleType) -> None:
     store_type = vars(module).get("TCPStore")
-    if store_type is None or "master_listen_fd" not in str(store_type.__init__.__doc__):  # before PyTorch 2.1
+    if store_type is None:
         return
+    takes_socket = "master_listen_fd" in str(store_type.__init__.__doc__)
 
     def store(*args: Any, **options: Any) -> Any:
         given = dict(zip(("host_name", "port", "world_size", "is_master"), args, strict=False)) | options
-        if given.get("is_master") and given.get("port"):
+        is_server = given.get("is_master") and given.get("port")
+        if is_server and not takes_socket and given["host_name"] in _LOOPBACK:
+            raise RuntimeError(
+                "This PyTorch would let other machines reach its rendezvous server, which has no login."
+                " Install PyTorch 2.1 or newer"
+            )
+        if is_server and takes_socket:
             # If the port is taken, PyTorch reuses this process's earlier server, or else reports that itself.
             with contextlib.suppress(OSError):
                 options["master_listen_fd"] = _listen(given["host_name"], given["port"]).detach()
