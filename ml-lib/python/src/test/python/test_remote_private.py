@@ -142,25 +142,57 @@ print(client.start(through_client).result())
 """
 
 JAVA = """
-import io.mobula.api.Mobula;
+import io.mobula.api.*;
+import io.mobula.serve.Serve;
+import io.mobula.tune.*;
+import io.mobula.workflow.*;
 
-static class Looker {
-    String look() {
-        try {
-            return System.getenv("PLANTED").length() + " " + System.getProperty("password").length();
-        } catch (RuntimeException withheld) {
-            return withheld.getMessage().contains("send = ") ? "refused" : withheld.toString();
-        }
+static String seen() {
+    try {
+        return System.getenv("PLANTED").length() + " " + System.getProperty("password").length();
+    } catch (RuntimeException withheld) {
+        return withheld.getMessage().contains("send = ") ? "refused" : withheld.toString();
     }
 }
+
+static class Looker implements Restorable<Integer> {
+    String look() { return seen(); }
+    public Integer snapshot() { return 0; }
+    public void restore(Integer saved) {}
+}
+
+record Config(@Uniform(min = 0, max = 1) double rate) {}
+
+record Seen(double hash) {}
 
 void main() {
-    try (Mobula mobula = Mobula.connect()) {
-        var looker = mobula.actor().name(System.getenv("MOBULA_TEST_NAME")).detached().start(Looker::new);
-        IO.println(looker.call(Looker::look).get());
+    String name = System.getenv("MOBULA_TEST_NAME") + "-java";
+    try (Mobula mobula = Mobula.connect(); Serve serve = Serve.on(mobula)) {
+        String first = mobula.submit(() -> seen()).get();
+        var looker = mobula.actor().name(name).detached().start(Looker::new);
+        var keys = mobula.byKey(Looker.class, name).define(_ -> new Looker());
+        serve.deployment(name, Looker.class).deploy(Looker::new);
+        Workflow<Integer, String> flow = Workflow.define(name, (w, _) -> w.task("look", () -> seen()));
+        Results<Config, Seen> search = Tuner.over(SearchSpace.of(Config.class)).minimize(Seen::hash).trials(1)
+                .fit(mobula, name, (_, trial) -> trial.report(new Seen(seen().hashCode())));
+        IO.println(String.join(",", new TreeSet<>(List.of(
+                first,
+                looker.call(Looker::look).get(),
+                keys.of("a").call(Looker::look).get(),
+                serve.handle(name, Looker.class).call(Looker::look).get(),
+                Workflows.on(mobula).start(flow, 1).result(),
+                search.best().value().orElseThrow() == first.hashCode() ? first : "the trial differs"))));
         looker.kill();
+        keys.remove();
     }
 }
+"""
+
+YAML = """
+name: private
+steps:
+  command: {shell: echo done}
+  function: {python: "settings:rate"}
 """
 
 MARK = re.compile(rb"planted-[0-9a-f]{8}-[a-z]+")
@@ -219,7 +251,7 @@ class Project:
         self.folder, self.mark, self.name = folder, mark, f"{consent}-{os.urandom(4).hex()}"
         ignored = {"notes.txt": f"{mark}-global", ".env": f"KEY={mark}-file", "keys/old.pem": f"{mark}-file"}
         scripts = {"settings.py": SETTINGS, "probes.py": PROBES, "main.py": WITH_INIT, "upload.py": WITH_CONNECT}
-        others = {"clean.py": CLEAN_UP, "Main.java": JAVA, "open.txt": f"{mark}-open"}
+        others = {"clean.py": CLEAN_UP, "Main.java": JAVA, "flow.yaml": YAML, "open.txt": f"{mark}-open"}
         rules = {".gitignore": "notes.txt\nkeys/", ".mobulaproject": f"send = {consent}"}
         (folder / "keys").mkdir(parents=True)
         for name, text in (ignored | scripts | others | rules).items():
@@ -251,6 +283,7 @@ def test_no_node_stores_or_shows_a_private_value(monkeypatch, tmp_path):
         without_consent, with_consent = pool.map(Project.seen_by_work, (refusing, agreeing))
     assert without_consent == ([[2, *["refused"] * 5], [], 1, 1], "refused")
     assert refusing.run("upload.py", "--password", f"{mark}-argument") == "2"
+    refusing.run("-m", "mobula", "workflow", "run", "flow.yaml")
     assert with_consent == ([[2, 25, 23, 25, 23, 23], [], 1, 1], "25 25")
     refusing.run("-m", "mobula", "backup", "create", tmp_path / "backup")
 
