@@ -1,9 +1,11 @@
 """Sweeps, training runs, deployments and workflows that stand on tasks and actors."""
 
+import decimal
 import functools
 import gc
 import os
 import shutil
+import sqlite3
 import sys
 import threading
 from pathlib import Path
@@ -268,6 +270,26 @@ def test_a_rank_uses_refs_and_tasks():
 
     result = mobula.train("ranks", loop, workers=1, with_={"rows": put([1, 2])})
     assert result == mobula.TrainResult(1, {"total": 3}, [1, 2], 1, 0)
+
+
+def test_the_methods_of_a_replica_have_the_thread_of_its_constructor():
+    class Prices:
+        def __init__(self):
+            decimal.getcontext().rounding = decimal.ROUND_HALF_UP
+            self.database = sqlite3.connect(":memory:")
+
+        def check_health(self):
+            self.database.execute("select 1")
+
+        def price(self):
+            [text] = self.database.execute("select '2.665'").fetchone()
+            return str(decimal.Decimal(text).quantize(decimal.Decimal("0.01")))
+
+    service = mobula.deploy("prices", Prices, listen={"port": 0})
+    try:
+        assert [service.handle().price() for _ in range(2)] == ["2.67", "2.67"]
+    finally:
+        service.remove()
 
 
 def test_a_deployment_keeps_the_values_of_refs_and_answers_other_work(tmp_path):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from mobula._protocol import connection
 from mobula._protocol.caller import WorkerConnection
 from mobula._protocol.messages import Imported, Run, Stop
-from mobula._worker import libraries
+from mobula._worker import libraries, main_thread
 from mobula._worker.call import Call, open_calls
 from mobula._worker.java_calls import JavaCalls
 from mobula._worker.open_files import OpenFiles
@@ -29,6 +29,8 @@ class Calls:
         """Returns when Java has closed the connection."""
         while self._run_next():
             self._connection.flush()  # the arguments are gone by now
+            if main_thread.reservations:
+                return main_thread.reservations.pop().lend(self.run)
 
     def _run_next(self) -> bool:
         match self._connection.next_message():

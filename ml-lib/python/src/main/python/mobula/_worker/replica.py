@@ -16,6 +16,7 @@ from mobula import serving
 from mobula._flow import changed_globals
 from mobula._protocol import caller
 from mobula._values import models, pickles
+from mobula._worker import main_thread
 from mobula._worker.answers import AnswerWriter
 from mobula._worker.bindings import Binding, route_schema
 from mobula._worker.call import Call, open_calls
@@ -100,6 +101,12 @@ class Replica:
         self._check_slot = self._slots if settings["max_ongoing"] == 1 else contextlib.nullcontext()
         # Cancelling an `await` would not stop the thread behind it, and the next request would then run beside that.
         self._loop = EventLoop(cancels=settings["max_ongoing"] > 1)
+        # The constructor may have set up its thread, or opened something that only that thread may use.
+        keeps_thread = settings["max_ongoing"] == 1 and not settings.get("per_key")
+        self._thread = main_thread.Reservation() if keeps_thread else None
+
+    def _on_its_thread(self, function: Callable[[], T]) -> T:
+        return self._thread.run(function) if self._thread else function()
 
     def _bind(self, model: Any, routes: list[list[Any]]) -> None:
         self._model = model
@@ -154,7 +161,7 @@ class Replica:
         try:
             # A cancelled method cannot be interrupted, so it keeps its slot although Java has given it up.
             with self._using(key) as replica, self._slots.entered(may_leave=may_leave):
-                return {"results": work(replica)}
+                return {"results": self._on_its_thread(lambda: work(replica))}
         except serving.BadInput as refused:
             return {"refusal": _reason(refused)}
         except _NoTurn:
@@ -214,7 +221,7 @@ class Replica:
 
     def _call_if_present(self, name: str) -> Any:
         method = getattr(self._model, name, None)
-        return self._loop.awaited(method(), _this_call()) if callable(method) else None
+        return self._loop.awaited(self._on_its_thread(method), _this_call()) if callable(method) else None
 
     def _answer(self, route: str, requests: list[dict[str, Any]]) -> list[Result]:
         (name, style), binding, writer = self._methods[route], self._bindings[route], self._writers[route]

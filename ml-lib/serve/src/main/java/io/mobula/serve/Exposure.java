@@ -22,7 +22,7 @@ record Exposure(Mobula mobula, ActorHandle<Controller> controller) {
         if (!lacksToken(facts)) return;
         List<Listener> listeners = listenersOnNetwork();
         if (!listeners.isEmpty() && !withoutToken().contains(facts.name()))
-            throw refusal(facts.name(), listeners.getFirst().uri());
+            throw refusal(facts.name(), "on " + listeners.getFirst().host());
     }
 
     private static boolean lacksToken(Facts facts) {
