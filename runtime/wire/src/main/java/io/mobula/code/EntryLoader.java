@@ -73,6 +73,8 @@ abstract sealed class EntryLoader extends ClassLoader permits JobLoader, Library
             Optional<URL> url = part.url(name);
             if (url.isPresent()) return url.get();
         }
+        PrivateResources.refuseIfWithheld(
+                name, mark -> parts.stream().anyMatch(part -> part.url(mark).isPresent()));
         return name.equals(LOG_CONFIGURATION) ? JobLoader.class.getResource(JobLoader.QUIET_LOG) : null;
     }
 

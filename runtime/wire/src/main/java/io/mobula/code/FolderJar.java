@@ -13,6 +13,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * A folder of classes packed into a jar.
  *
  * <p>Hidden files and folders are left out; otherwise {@code -cp .} in a project's root would ship its version history.
+ * So are the {@link PrivateResources} of the working folder.
  * The folder is packed again only if a name, size or modification time has changed since the last time in this process.
  */
 record FolderJar(Blob.InMemory blob, String sha256, ClassVersion newest) {
@@ -31,19 +33,21 @@ record FolderJar(Blob.InMemory blob, String sha256, ClassVersion newest) {
 
     private record Stamp(long sizeBytes, FileTime modified) {}
 
-    private record Packed(SortedMap<String, Stamp> files, FolderJar jar) {}
+    private record Packed(SortedMap<String, Stamp> files, Set<String> withheld, FolderJar jar) {}
 
     static FolderJar of(Path folder) throws IOException {
         SortedMap<String, Stamp> files = list(folder);
+        Set<String> withheld = PrivateResources.removeFrom(files.keySet(), folder, Path.of(""));
         Packed known = PACKED.get(folder);
-        if (known != null && known.files.equals(files)) return known.jar;
-        FolderJar jar = pack(folder, files);
-        PACKED.put(folder, new Packed(files, jar));
+        if (known != null && known.files.equals(files) && known.withheld.equals(withheld)) return known.jar;
+        FolderJar jar = pack(folder, files, withheld);
+        PACKED.put(folder, new Packed(files, withheld, jar));
         ThisProgram.resetAtEnd(PACKED::clear); // a build may give changed files their old times
         return jar;
     }
 
-    private static FolderJar pack(Path folder, SortedMap<String, Stamp> files) throws IOException {
+    private static FolderJar pack(Path folder, SortedMap<String, Stamp> files, Set<String> withheld)
+            throws IOException {
         long total = files.values().stream().mapToLong(Stamp::sizeBytes).sum();
         if (total > LIMIT_BYTES) {
             throw new CodeException(
@@ -61,6 +65,7 @@ record FolderJar(Blob.InMemory blob, String sha256, ClassVersion newest) {
                 if (name.endsWith(".class") && !name.startsWith("META-INF/"))
                     newest = newest.orNewer(ClassVersion.of(name, content));
             }
+            for (String name : withheld) jar.add(PrivateResources.markOf(name), new byte[0]);
         }
         byte[] packed = bytes.toByteArray();
         return new FolderJar(new Blob.InMemory(packed), Sha256.of(packed), newest);
