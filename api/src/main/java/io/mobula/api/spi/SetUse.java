@@ -1,7 +1,6 @@
 package io.mobula.api.spi;
 
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,8 +29,7 @@ public record SetUse(boolean makesUnordered, int iterations, List<UsedCode.Stati
             if (!read.holder().equals(owner.getName())) continue;
             try {
                 Field field = owner.getDeclaredField(read.name());
-                Object value =
-                        Modifier.isFinal(field.getModifiers()) && field.trySetAccessible() ? field.get(null) : null;
+                Object value = StaticState.isFinal(field) && field.trySetAccessible() ? field.get(null) : null;
                 if (value != null
                         && value.getClass().getNestHost() == Set.of().getClass().getNestHost()) constants.add(value);
             } catch (ReflectiveOperationException inherited) {

@@ -5,6 +5,7 @@ import io.mobula.api.error.CaptureException;
 import io.mobula.api.error.ErrorCode;
 import java.io.Serializable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -30,15 +31,18 @@ public final class StaticState {
         CONSTANT,
         /** A new array, or an object of {@code java.util} that was created without arguments. */
         EMPTY,
-        COMPUTED
+        COMPUTED,
+        /** Computed from an environment variable, or from the name of the operating system. */
+        FROM_MACHINE
     }
 
     /**
-     * A static field that can change, and that some code can use.
+     * A static field that can differ between processes, and that some code can use.
      *
      * @param holder the name of the class that declares it
      * @param constant the first value, if it is {@link Start#CONSTANT}
      * @param filled the fields that this code assigns or may add to, as to a cache: this one, and those of objects
+     * @param reset the fields that other code starts afresh, as with {@code clear()}: this one, and those of objects
      * @param isPossible whether only reflection with computed names can lead to the field
      */
     public record Reached(
@@ -47,6 +51,7 @@ public final class StaticState {
             Start start,
             @Nullable Object constant,
             Set<String> filled,
+            Set<String> reset,
             boolean isPossible) {}
 
     /**
@@ -61,10 +66,15 @@ public final class StaticState {
      * The classes of a program, by their internal names.
      *
      * @param known classes that have shown up so far. A call may reach the subclasses that they mention
+     * @param callers the methods that have submitted a body, and their callers
      * @param all lists all classes, which is slow. Only some searches need them
      */
     public record Program(
-            ClassFiles files, Predicate<String> isOwn, Collection<String> known, Supplier<Set<String>> all) {}
+            ClassFiles files,
+            Predicate<String> isOwn,
+            Collection<String> known,
+            Collection<StackTraceElement> callers,
+            Supplier<Set<String>> all) {}
 
     /** The uses that were already reported, kept with the class that contains them. */
     private static final ClassValue<Set<String>> REPORTED = new ClassValue<>() {
@@ -88,6 +98,16 @@ public final class StaticState {
                 && !holder.startsWith("[")
                 && !holder.startsWith("REPL")
                 && !ClassFiles.ofTheJdk(holder);
+    }
+
+    /**
+     * Whether the field is final in the source. A job's class loader makes computed constants assignable, and marks them
+     * as synthetic and transient.
+     */
+    public static boolean isFinal(Field field) {
+        int flags = field.getModifiers();
+        return Modifier.isFinal(flags)
+                || (Modifier.isStatic(flags) && Modifier.isTransient(flags) && field.isSynthetic());
     }
 
     /** The fields that this code, and the methods that it can call, use. */

@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the static fields of the program that some code can use, and that can change. It reads only the methods that
+ * Finds the static fields of the program that some code can use, and that can differ between processes. It reads only the methods that
  * this code can reach. Confined to one thread.
  */
 final class ReachedStatics {
@@ -69,6 +69,10 @@ final class ReachedStatics {
     /** The names of the instance fields that the reached code fills. */
     private final Set<String> filledParts = new HashSet<>();
 
+    private final Set<Field> reset = new HashSet<>();
+    /** The names of the instance fields that other code resets. */
+    private final Set<String> resetParts = new HashSet<>();
+
     private ReachedStatics(Program program) {
         this.classes = ProgramClasses.of(program);
         this.frameworks = new Frameworks(classes);
@@ -92,6 +96,7 @@ final class ReachedStatics {
     private List<Reached> finish() {
         var found = new LinkedHashMap<Field, Reached>();
         follow(this::addReflected);
+        if (!fields.isEmpty()) findResets();
         for (Field field : fields) found.put(field, describe(field));
         boolean mayReachAnything = reflection.mayReachAnything();
         if (reflection.createsObjects() || frameworks.areCalled()) {
@@ -104,6 +109,20 @@ final class ReachedStatics {
                 for (FieldModel field : type.fields())
                     if (canChange(field)) found.computeIfAbsent(new Field(type, field), this::describe);
         return List.copyOf(found.values());
+    }
+
+    private void findResets() {
+        var near = new LinkedHashSet<>(mentioned());
+        var entries = new HashSet<>(Set.of("main"));
+        for (StackTraceElement caller : program.callers())
+            classes.find(caller.getClassName().replace('.', '/')).ifPresent(type -> {
+                addMentioned(type, near);
+                entries.add(caller.getMethodName());
+            });
+        FieldResets.find(classes.all(near), entries, method -> !reached.contains(method), access -> {
+            if (isStatic(access)) declaration(access).ifPresent(reset::add);
+            else resetParts.add(access.name().stringValue());
+        });
     }
 
     private void follow(Runnable addUncalled) {
@@ -236,10 +255,13 @@ final class ReachedStatics {
     private Set<String> mentioned() {
         for (String name : program.known()) classes.find(name).ifPresent(read::add);
         Set<String> mentioned = new LinkedHashSet<>();
-        for (ClassModel type : read)
-            for (var constant : type.constantPool())
-                if (constant instanceof ClassEntry other) mentioned.add(other.asInternalName());
+        for (ClassModel type : read) addMentioned(type, mentioned);
         return mentioned;
+    }
+
+    private static void addMentioned(ClassModel type, Set<String> names) {
+        for (var constant : type.constantPool())
+            if (constant instanceof ClassEntry other) names.add(other.asInternalName());
     }
 
     private void read(Method method) {
@@ -266,6 +288,7 @@ final class ReachedStatics {
                     if (access.opcode() == Opcode.PUTSTATIC) filled.add(field);
                 });
             } else if (element instanceof FieldInstruction access && !configures) {
+                useEnumConstants(access);
                 if (access.opcode() == Opcode.PUTFIELD)
                     filledParts.add(access.name().stringValue());
                 else if (!access.typeSymbol().isPrimitive())
@@ -277,6 +300,19 @@ final class ReachedStatics {
             use(field);
             if (fills && isFinal(field.model)) filled.add(field);
         }
+    }
+
+    /** A captured enum constant arrives as the other process's own, so its fields count as statics. */
+    private void useEnumConstants(FieldInstruction access) {
+        if (declaration(access).filter(part -> mayHaveState(part.model)).isEmpty()) return;
+        for (ClassModel type : classes.withSupertypes(access.owner().asInternalName()))
+            for (FieldModel field : type.fields()) if (field.flags().has(AccessFlag.ENUM)) use(new Field(type, field));
+    }
+
+    private static boolean mayHaveState(FieldModel field) {
+        return !isFinal(field)
+                || !(field.fieldTypeSymbol().isPrimitive()
+                        || field.fieldTypeSymbol().equals(ConstantDescs.CD_String));
     }
 
     private void use(Field field) {
@@ -300,10 +336,14 @@ final class ReachedStatics {
     }
 
     private static List<List<Instruction>> statementsFor(Field field) {
+        return statementsFor(field.type, field.model.fieldName().stringValue());
+    }
+
+    static List<List<Instruction>> statementsFor(ClassModel type, String field) {
         var statements = new ArrayList<List<Instruction>>();
-        ClassFiles.method(field.type, INITIALISER, "()V").ifPresent(method -> {
-            var initialiser = new ClassInitialiser(field.type, method);
-            for (var range : initialiser.statementsFor(field.model.fieldName().stringValue()))
+        ClassFiles.method(type, INITIALISER, "()V").ifPresent(method -> {
+            var initialiser = new ClassInitialiser(type, method);
+            for (var range : initialiser.statementsFor(field))
                 statements.add(initialiser.code().in(range));
         });
         return statements;
@@ -332,8 +372,7 @@ final class ReachedStatics {
                 || field.flags().has(AccessFlag.SYNTHETIC)
                 || field.fieldName().stringValue().startsWith("$")) return false;
         return !isFinal(field)
-                || !(field.fieldTypeSymbol().isPrimitive()
-                        || field.fieldTypeSymbol().equals(ConstantDescs.CD_String));
+                || field.findAttribute(Attributes.constantValue()).isEmpty();
     }
 
     private static boolean isFinal(FieldModel field) {
@@ -354,20 +393,34 @@ final class ReachedStatics {
                 && only.getFirst() instanceof NewObjectInstruction created
                 && created.className().asInternalName().startsWith("java/util/");
         isEmpty |= only.size() > 2 && createsArray(only.get(only.size() - 2));
-        return describe(field, isEmpty ? Start.EMPTY : Start.COMPUTED, null);
+        if (isEmpty) return describe(field, Start.EMPTY, null);
+        boolean isFromMachine = isFinal(field.model)
+                && MachineReads.exist(field.type, field.model.fieldName().stringValue(), classes);
+        return describe(field, isFromMachine ? Start.FROM_MACHINE : Start.COMPUTED, null);
     }
 
-    private static boolean createsArray(Instruction instruction) {
+    static boolean createsArray(Instruction instruction) {
         Opcode opcode = instruction.opcode();
         return opcode == Opcode.NEWARRAY || opcode == Opcode.ANEWARRAY || opcode == Opcode.MULTIANEWARRAY;
     }
 
     private Reached describe(Field field, Start start, @Nullable Object constant) {
         String name = field.model.fieldName().stringValue();
-        var names = new HashSet<>(filledParts);
-        if (filled.contains(field)) names.add(name);
-        else names.remove(name);
         String holder = field.type.thisClass().asInternalName().replace('/', '.');
-        return new Reached(holder, name, start, constant, names, !fields.contains(field));
+        return new Reached(
+                holder,
+                name,
+                start,
+                constant,
+                names(filledParts, name, filled.contains(field)),
+                names(resetParts, name, reset.contains(field)),
+                !fields.contains(field));
+    }
+
+    private static Set<String> names(Set<String> parts, String field, boolean withField) {
+        var names = new HashSet<>(parts);
+        if (withField) names.add(field);
+        else names.remove(field);
+        return names;
     }
 }

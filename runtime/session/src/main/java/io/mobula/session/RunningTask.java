@@ -75,6 +75,15 @@ public final class RunningTask implements TaskContext {
         void callResumes();
     }
 
+    /** The values that a body has brought for its statics. */
+    public interface Statics {
+        /** Lets bodies with other values run while this one waits, because it may be waiting for them. */
+        void pause();
+
+        /** Waits until the statics have this body's values again. */
+        void resume();
+    }
+
     private final Subject subject;
     private final JobRuntime runtime;
     private final String node;
@@ -115,6 +124,9 @@ public final class RunningTask implements TaskContext {
     private volatile @Nullable SendCount sends;
 
     private volatile boolean ended;
+
+    /** The program's statics, while a body that has brought some runs. Only the body's thread uses the field. */
+    private @Nullable Statics statics;
 
     private RunningTask(
             Subject subject,
@@ -216,6 +228,7 @@ public final class RunningTask implements TaskContext {
 
     /** Called when the body starts to wait; it gives up its CPU until {@link #resumed}. */
     public void blocked() {
+        if (isOnItsThread() && statics != null) statics.pause();
         if (task == null) return;
         runtime.process().core().host().accept(new HostEvent.BodyBlocked(task));
         if (isOnItsThread()) run.times.beginWait();
@@ -242,7 +255,16 @@ public final class RunningTask implements TaskContext {
         return ended;
     }
 
+    public void setStatics(@Nullable Statics used) {
+        statics = used;
+    }
+
     public void resumed() {
+        endWait();
+        if (isOnItsThread() && statics != null) statics.resume();
+    }
+
+    private void endWait() {
         if (isOnItsThread()) run.times.endWait();
         if (task == null) return;
         if (actor != null && isOnItsThread()) {

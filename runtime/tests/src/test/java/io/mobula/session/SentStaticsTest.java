@@ -3,6 +3,7 @@ package io.mobula.session;
 import com.acme.Beans;
 import com.acme.Changes;
 import com.acme.Clients;
+import com.acme.Rounds;
 import com.acme.Settings;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
@@ -29,6 +30,11 @@ class SentStaticsTest {
             Clients.oneThatWasReplacedBeforeTheFirstSubmitIsRefused(mobula);
             Clients.thoseOfInitialisersStayInEachProcess(mobula);
             Clients.lastingWorkRefusesAnInitialiserThatCannotRunTwice(mobula);
+            Rounds.computedConstantsAreTheProgramsOwn(mobula);
+            Rounds.aConstantThatCannotBeSetFailsIfItDiffers(mobula);
+            Rounds.eachTaskHasTheValuesOfItsSubmit(mobula);
+            Rounds.capturedEnumConstantsHaveTheirChanges(mobula);
+            Rounds.changesThatCannotTravelAreRefused(mobula);
             Settings.aValueThatCannotTravelIsRefused(mobula);
         }
     }
@@ -42,6 +48,10 @@ class SentStaticsTest {
     void onANode(@TempDir Path place) throws Exception {
         try (LoneNode node = LoneNode.start(place)) {
             check(node.options());
+            try (Mobula mobula = Mobula.connect(node.options())) {
+                Rounds.aResetUndoesTheChangesOfEarlierTasks(mobula);
+                Rounds.aLazyModelIsLoadedOnce(mobula);
+            }
         }
     }
 }

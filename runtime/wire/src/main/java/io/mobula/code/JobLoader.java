@@ -35,6 +35,7 @@ public final class JobLoader extends EntryLoader implements Closeable {
     private final LocalJars nodeJars;
     private final String whereLooked;
     private final List<Path> paths;
+    private final ComputedConstants constants;
     private final @Nullable ReceivedSnippets snippets;
 
     /** A shutdown hook still loads classes after the job. The jars are then closed when this loader is collected. */
@@ -52,6 +53,7 @@ public final class JobLoader extends EntryLoader implements Closeable {
         JvmState.expectCollected(this, "the class loader of job " + job);
         whereLooked = LoadFailures.listed(code.stream().map(Shipped::name).toList());
         paths = code.stream().flatMap(jar -> jar.path().stream()).toList();
+        constants = new ComputedConstants(code, entries);
         Optional<byte[]> shell =
                 entries.isEmpty() ? Optional.empty() : entries.getFirst().read(JShellCode.SHELL_FILE);
         snippets = shell.map(id -> new ReceivedSnippets(new String(id, StandardCharsets.US_ASCII), this))
@@ -128,7 +130,7 @@ public final class JobLoader extends EntryLoader implements Closeable {
         JvmState.definedForJob(name);
         if (!mayHaveHooks && PoolTexts.has(bytes, Set.of("addShutdownHook"))) mayHaveHooks = true;
         try {
-            return define(name, bytes, part);
+            return define(name, constants.assignable(name, bytes, part.entry()), part);
         } catch (UnsupportedClassVersionError tooNew) {
             throw LoadFailures.tooNew(job, ClassVersion.of(name, bytes), tooNew);
         }

@@ -1,6 +1,7 @@
 package io.mobula.run.cache;
 
 import io.mobula.api.spi.Body;
+import io.mobula.api.spi.StaticState;
 import io.mobula.api.spi.UsedCode;
 import io.mobula.api.spi.UsedCode.StaticField;
 import io.mobula.run.log.Values;
@@ -59,7 +60,7 @@ public final class StaticValues {
         Field field = initialised(name.holder(), values.classes()).getDeclaredField(name.name());
         field.setAccessible(true);
         var digester = new StaticValues(code.lambdaTypes(), contents);
-        digester.isFixed = Modifier.isFinal(field.getModifiers());
+        digester.isFixed = StaticState.isFinal(field);
         String text = contents.add(field.get(null), values, digester::replace);
         boolean isLocal = !digester.isFixed && !digester.identities.isEmpty();
         return new Digest(isLocal ? text + LocalJob.id() + digester.identities : text, isLocal);

@@ -10,6 +10,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -47,11 +48,16 @@ final class OwnClasses {
 
     /** Adds the package of the code that has called Mobula on this thread. */
     void addCaller() {
-        StackWalker.getInstance()
-                .walk(frames -> frames.map(frame -> frame.getClassName().replace('.', '/'))
-                        .filter(StaticState::mayBeSent)
-                        .findFirst())
-                .ifPresent(this::addPackageOf);
+        callers().stream()
+                .findFirst()
+                .ifPresent(frame -> addPackageOf(frame.getClassName().replace('.', '/')));
+    }
+
+    /** The methods that have called Mobula on this thread. */
+    static List<StackTraceElement> callers() {
+        return Arrays.stream(Thread.currentThread().getStackTrace())
+                .filter(frame -> StaticState.mayBeSent(frame.getClassName()))
+                .toList();
     }
 
     /** The program's classes in the folders of the class path, and in the jars of its packages and of these classes. */

@@ -1,5 +1,6 @@
 package io.mobula.session.statics;
 
+import io.mobula.api.spi.StaticState;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -39,7 +40,7 @@ record Place(String path, @Nullable Object owner, Field field) {
     }
 
     boolean isFinal() {
-        return Modifier.isFinal(field.getModifiers());
+        return StaticState.isFinal(field);
     }
 
     @Nullable

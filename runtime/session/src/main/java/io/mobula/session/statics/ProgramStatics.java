@@ -7,6 +7,7 @@ import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.ClassFiles;
 import io.mobula.api.spi.StaticState;
 import io.mobula.api.spi.StaticState.Reached;
+import io.mobula.api.spi.StaticState.Start;
 import io.mobula.system.LazyLogger;
 import io.mobula.wire.value.ValueCodec;
 import java.lang.invoke.MethodHandles;
@@ -18,8 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -39,6 +42,7 @@ final class ProgramStatics {
     private final Map<String, List<WatchedPlace>> watched = new ConcurrentHashMap<>();
 
     private final Set<String> knownClasses = ConcurrentHashMap.newKeySet();
+    private final Set<StackTraceElement> callers = ConcurrentHashMap.newKeySet();
     private final StaticState.Program program;
     private final Map<Field, Boolean> mayChange = new ConcurrentHashMap<>();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
@@ -48,11 +52,14 @@ final class ProgramStatics {
         this.codec = codec;
         this.own = new OwnClasses(loader);
         this.program = new StaticState.Program(
-                new ClassFiles(loader), own::contains, knownClasses, () -> own.list(knownClasses));
+                new ClassFiles(loader), own::contains, knownClasses, callers, () -> own.list(knownClasses));
     }
 
-    /** @param roots the code of the body and of its lambdas, and then the classes of its objects */
-    Collection<StaticValue> read(Body body, List<Object> roots, SentStatics.Store store) {
+    /**
+     * @param roots the code of the body and of its lambdas, and then the classes of its objects
+     * @param hasEnded tells later whether this body has ended
+     */
+    Collection<StaticValue> read(Body body, List<Object> roots, SentStatics.Store store, BooleanSupplier hasEnded) {
         Map<String, StaticValue> values = null;
         for (Object root : roots) {
             for (Reached field : reachedFrom(root)) {
@@ -60,7 +67,8 @@ final class ProgramStatics {
                 if (field.isPossible()) continue;
                 for (WatchedPlace each : places(field)) {
                     try {
-                        Optional<StaticValue> value = each.read(store);
+                        if (isReset(field, each.place)) each.mayBeReset();
+                        Optional<StaticValue> value = each.read(store, hasEnded);
                         if (value.isPresent()) values.put(each.place.path(), value.get());
                         else refuseIfLeft(() -> body.facts().title(), field, each, root);
                     } catch (WatchedPlace.Unsent unsent) {
@@ -117,6 +125,17 @@ final class ProgramStatics {
                 || field.filled().contains(watched.place.field().getName());
     }
 
+    private static boolean isReset(Reached field, Place place) {
+        return field.reset().contains(place.field().getName())
+                || (place.owner() != null && field.reset().contains(field.name()));
+    }
+
+    private static boolean isReseeded(Reached field, Place place) {
+        return place.isFinal()
+                && place.get() instanceof Random
+                && field.reset().contains(place.field().getName());
+    }
+
     private boolean isChanged(Supplier<String> title, WatchedPlace watched, Object root) {
         try {
             return watched.isChanged();
@@ -134,7 +153,9 @@ final class ProgramStatics {
 
     /** Without a value to compare, only the program's code can show a change. */
     private void refuseIfLeft(Supplier<String> title, Reached field, WatchedPlace watched, Object root) {
-        if (watched.isLeft() && !isFilled(field, watched) && mayChange(watched.place.field()))
+        if (watched.isLeft()
+                && !isFilled(field, watched)
+                && (isReseeded(field, watched.place) || mayChange(watched.place.field())))
             report(
                     watched.place,
                     title.get() + " can read the static " + watched.place.title()
@@ -179,6 +200,7 @@ final class ProgramStatics {
                 && (code.name().startsWith("lambda$") || code.name().contains("$lambda")))
             own.addPackageOf(code.owner());
         else own.addCaller();
+        callers.addAll(OwnClasses.callers());
         String type = root instanceof BodyCode code ? code.owner() : OwnClasses.internalName((Class<?>) root);
         // A new class may bring further implementations of the methods that earlier bodies call.
         if (own.contains(type) && knownClasses.add(type)) reached.clear();
@@ -196,16 +218,23 @@ final class ProgramStatics {
         Optional<Place> place = Place.of(path, loader);
         if (place.isPresent() && !isInitialised(place.get().field())) return List.of();
         var found = new ArrayList<WatchedPlace>();
-        if (place.isPresent()) addPlaces(place.get(), Optional.of(field), 0, found);
+        if (place.isPresent()) addPlaces(place.get(), field, 0, found);
         return watched.computeIfAbsent(path, _ -> found);
     }
 
-    private void addPlaces(Place place, Optional<Reached> field, int depth, List<WatchedPlace> found) {
+    private void addPlaces(Place place, Reached field, int depth, List<WatchedPlace> found) {
         Object value = place.get();
-        if (!place.isFinal() || (value != null && Contents.canBeReplaced(value, own)))
-            found.add(new WatchedPlace(place, field, codec, new InitialValues(loader, own)));
-        else if (value != null && depth < MAX_DEPTH && own.contains(OwnClasses.internalName(value.getClass())))
-            for (Place part : place.parts()) addPlaces(part, Optional.empty(), depth + 1, found);
+        if (place.isFinal() && ConstantValues.is(value)) {
+            if (field.start() == Start.COMPUTED && !(place.owner() instanceof Enum<?>))
+                found.add(WatchedPlace.ofConstant(place, codec, new InitialValues(loader, own)));
+        } else if (!place.isFinal()
+                || isReseeded(field, place)
+                || (value != null && Contents.canBeReplaced(value, own))) {
+            Optional<Reached> described = depth == 0 ? Optional.of(field) : Optional.empty();
+            found.add(WatchedPlace.of(place, described, codec, new InitialValues(loader, own)));
+        } else if (value != null && depth < MAX_DEPTH && own.contains(OwnClasses.internalName(value.getClass()))) {
+            for (Place part : place.parts()) addPlaces(part, field, depth + 1, found);
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
 import io.mobula.api.spi.StaticState;
+import io.mobula.core.id.ActorId;
 import io.mobula.wire.value.Layout;
 import io.mobula.wire.value.ValueCodec;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,13 +60,15 @@ public final class SentStatics {
      *
      * @param captures the body's encoded values, which show the functions and objects that it holds
      * @param behindRefs the {@link #codeIn} the values that this process has put, and whose refs the body holds
+     * @param hasEnded tells later whether the body has ended
      */
-    public Optional<@Nullable Object[]> addTo(Body body, Layout captures, List<Object> behindRefs, Store store) {
+    public Optional<@Nullable Object[]> addTo(
+            Body body, Layout captures, List<Object> behindRefs, Store store, BooleanSupplier hasEnded) {
         if (!hasAny()) return Optional.empty();
         List<Object> roots = roots(body, captures);
         roots.addAll(behindRefs);
         if (roots.isEmpty()) return Optional.empty();
-        Collection<StaticValue> values = isProgram ? own.read(body, roots, store) : received.all();
+        Collection<StaticValue> values = isProgram ? own.read(body, roots, store, hasEnded) : received.all();
         if (values.isEmpty()) return Optional.empty();
 
         // Setting a field runs the initialiser of its class, which may read the numbers and texts of other classes.
@@ -79,7 +83,7 @@ public final class SentStatics {
 
     /** Whether this process can have values of the program. jshell's variables travel with its snippets instead. */
     public boolean hasAny() {
-        return !codec.carriesSnippets() && (isProgram || !received.all().isEmpty());
+        return !codec.carriesSnippets() && (isProgram || !received.isEmpty());
     }
 
     /**
@@ -111,15 +115,24 @@ public final class SentStatics {
         return found.isEmpty() ? List.of() : found;
     }
 
-    /** Sets the statics that came with these values, and returns the body's own values. */
-    public @Nullable Object[] takeFrom(@Nullable Object[] values, Store store) {
-        if (!hasStatics(values)) return values;
+    /**
+     * Sets the statics that came with these values, as soon as no running body needs other ones.
+     *
+     * @param actor the actor that the body belongs to
+     * @return empty if no statics came
+     */
+    public Optional<StaticsInUse> use(@Nullable Object[] values, Optional<ActorId> actor, Store store)
+            throws InterruptedException {
+        if (!hasStatics(values)) return Optional.empty();
         var parts = (Object[]) Objects.requireNonNull(values[values.length - 1]);
-        for (int i = 1; i < parts.length; i++) received.take(StaticValue.of((Object[]) parts[i]), store);
-        return dropFrom(values);
+        var sent = new ArrayList<StaticValue>(parts.length);
+        for (int i = 1; i < parts.length; i++) sent.add(StaticValue.of((Object[]) parts[i]));
+        var body = new StaticsInUse(sent, actor, store, received);
+        received.begin(body);
+        return Optional.of(body);
     }
 
-    /** Returns the body's own values, and leaves the statics of this process as they are. */
+    /** Returns the body's own values. */
     public static @Nullable Object[] dropFrom(@Nullable Object[] values) {
         return hasStatics(values) ? Arrays.copyOf(values, values.length - 1) : values;
     }

@@ -29,7 +29,7 @@ final class Snapshot {
     private static final ClassValue<Boolean> IS_PLAIN = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-            return isPlain(type, 0);
+            return Snapshot.isPlain(type, 0);
         }
     };
 
@@ -95,6 +95,10 @@ final class Snapshot {
         Object copy = Array.newInstance(array.getClass().getComponentType(), length);
         System.arraycopy(array, 0, copy, 0, length);
         return parts.add(copy);
+    }
+
+    static boolean isPlain(Object value) {
+        return IS_PLAIN.get(value.getClass());
     }
 
     private static boolean isPlain(Class<?> type, int depth) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers the values that the program has in one place. Thread safety: any thread. */
@@ -35,6 +36,7 @@ final class WatchedPlace {
     final Place place;
     private final Start start;
     private final @Nullable Object constant;
+    private final boolean isConstant;
     private final ValueCodec codec;
     private final InitialValues initial;
 
@@ -48,45 +50,87 @@ final class WatchedPlace {
 
     private OptionalLong unchangedChecksum = OptionalLong.empty();
 
-    /** @param field empty for the field of an object */
-    WatchedPlace(Place place, Optional<Reached> field, ValueCodec codec, InitialValues initial) {
+    /** The {@link StaticValue#round}. */
+    private long round;
+    /** Whether the last body that has got the value has ended. */
+    private BooleanSupplier lastHasEnded = () -> false;
+
+    private WatchedPlace(
+            Place place, Optional<Reached> field, boolean isConstant, ValueCodec codec, InitialValues initial) {
         this.place = place;
         this.start = field.map(Reached::start).orElse(Start.COMPUTED);
         this.constant = field.map(Reached::constant).orElse(null);
+        this.isConstant = isConstant;
         this.codec = codec;
         this.initial = initial;
     }
 
-    /** The present value; empty if the other processes keep what their initialisers compute. */
+    /** @param field empty for the field of an object */
+    static WatchedPlace of(Place place, Optional<Reached> field, ValueCodec codec, InitialValues initial) {
+        return new WatchedPlace(place, field, false, codec, initial);
+    }
+
+    static WatchedPlace ofConstant(Place place, ValueCodec codec, InitialValues initial) {
+        return new WatchedPlace(place, Optional.empty(), true, codec, initial);
+    }
+
+    /** Notes that the program has code that resets this place. */
+    synchronized void mayBeReset() {
+        if (round == 0 && !isConstant) round = 1;
+    }
+
+    /**
+     * The present value; empty if it cannot travel, and the other processes keep what their initialisers compute. A
+     * round ends when the last body has ended, because only then could a reset in one JVM be sure to undo its changes.
+     *
+     * @param hasEnded tells later whether the body that gets the value has ended
+     */
+    synchronized Optional<StaticValue> read(SentStatics.Store store, BooleanSupplier hasEnded) throws Unsent {
+        Optional<StaticValue> value = read(store);
+        if (round == 0) return value;
+        if (lastHasEnded.getAsBoolean()) round++;
+        lastHasEnded = hasEnded;
+        return value.map(present -> present.inRound(round));
+    }
+
     @SuppressWarnings("ReferenceEquality") // compares by identity
-    synchronized Optional<StaticValue> read(SentStatics.Store store) throws Unsent {
+    private Optional<StaticValue> read(SentStatics.Store store) throws Unsent {
+        if (isConstant && (last != null || left != null)) return Optional.ofNullable(last);
         Object value = place.get();
         if (value != null && value == left) return Optional.empty();
         if (ofLast.matches(value)) return Optional.ofNullable(last);
         Optional<Boolean> isInitial = isInitial(value);
-        if (last == null && isInitial.orElse(false)) return Optional.empty();
+        boolean isFirst = !hasChanged() && isInitial.orElse(false);
+        if (isFirst && value != null && value.getClass().isArray())
+            return Optional.of(new StaticValue(place.path(), 0, 0, StaticValue.BLANK, 0, false));
         try {
-            Snapshot before = Snapshot.of(value);
-            Layout layout = encode(value);
+            Snapshot before = isConstant ? Snapshot.NONE : Snapshot.of(value);
+            Layout layout = encode(isConstant ? ConstantValues.toSent(value) : value);
             long checksum = layout.checksum();
             if (last == null || last.checksum() != checksum) {
                 Object sent = layout.sizeBytes() <= MAX_INLINE_BYTES
                         ? layout.encoded().bytes()
                         : store.put(layout, place.title());
-                last = new StaticValue(place.path(), last == null ? 1 : last.version() + 1, checksum, sent);
+                long version = last != null ? last.version() + 1 : isFirst ? 0 : 1;
+                last = new StaticValue(place.path(), version, checksum, sent, 0, isConstant);
             }
             ofLast = before;
             return Optional.of(last);
         } catch (Unsent unsent) {
+            if (isFirst) return Optional.empty();
             if (last != null || left != null || isInitial.isPresent()) throw unsent;
             left = value;
             return Optional.empty();
         }
     }
 
+    private boolean hasChanged() {
+        return last != null && last.version() > 0;
+    }
+
     private Layout encode(@Nullable Object value) throws Unsent {
         try {
-            Object sent = value != null && needsLibraryCopy(value)
+            Object sent = value != null && !isConstant && needsLibraryCopy(value)
                     ? new LibraryCopy(initial.program(), codec).toSent(value)
                     : value;
             Layout layout = codec.layOut(sent, RefsPort.NONE);
@@ -140,6 +184,7 @@ final class WatchedPlace {
     /** Whether a new process would have another value. False for an object that cannot travel and is the first one seen. */
     @SuppressWarnings("ReferenceEquality") // compares by identity
     synchronized boolean isChanged() throws Incomparable {
+        if (isConstant) return false; // lasting work computes its own constants
         Object value = place.get();
         Optional<Boolean> isInitial = isInitial(value);
         if (isInitial.isPresent()) return !isInitial.get();
@@ -165,7 +210,7 @@ final class WatchedPlace {
 
     /** Whether the other processes keep their own value, which may differ. */
     synchronized boolean isLeft() {
-        return left != null;
+        return left != null && !isConstant;
     }
 
     /** Class files have an {@code int} for the smaller types, and for a field without an initialiser. */

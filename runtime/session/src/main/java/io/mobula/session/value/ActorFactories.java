@@ -39,7 +39,7 @@ final class ActorFactories {
     Creation creation(Body factory, String name) {
         var port = new RefPorts.Encoding(payloads.runtime());
         Layout own = payloads.lay(factory, port);
-        Optional<Layout> withStatics = payloads.statics.addTo(factory, own, port);
+        Optional<Layout> withStatics = payloads.statics.addTo(factory, own, port, () -> true);
         Layout captures = withStatics.orElse(own);
         // A static may hold a password, so it stays out of the control log.
         Optional<CellRef<?>> large = captures.sizeBytes() <= inlineLimitBytes && withStatics.isEmpty()
@@ -99,8 +99,8 @@ final class ActorFactories {
             case Object[] saved -> code.codec().decodeAll(place(DurableRefCodec.value(saved)), port);
             case Object bytes -> code.codec().decodeAll(new Encoded((byte[]) bytes, List.of()), port);
         };
-        Object made = Body.of(method, payloads.statics.takeFrom(captured, running), code.loader())
-                .invoke();
+        Object made = payloads.statics.run(
+                captured, running, own -> Body.of(method, own, code.loader()).invoke());
         if (made == null) throw new NullPointerException(text(parts[1]) + " returned null instead of an actor");
         return made;
     }

@@ -122,7 +122,8 @@ public final class EncodedPayloads implements Payloads {
     public Prepared prepare(Body body, List<CellRef<?>> dependencies, Cell result, boolean again) {
         var port = new RefPorts.Encoding(runtime());
         Layout own = lay(body, port);
-        return prepare(body, statics.addTo(body, own, port).orElse(own), dependencies, port, result);
+        Optional<Layout> withStatics = statics.addTo(body, own, port, CapturedStatics.endOf(result));
+        return prepare(body, withStatics.orElse(own), dependencies, port, result);
     }
 
     @Override
@@ -373,14 +374,15 @@ public final class EncodedPayloads implements Payloads {
         var work = (EncodedWork) task.push.work();
         var port = new TaskRefs(task, running);
         @Nullable
-        Object[] captured = statics.takeFrom(
-                work.captures().sizeBytes() > 0
-                        ? code.codec.decodeAll(work.captures(), port)
-                        : storedCaptures(task, port),
-                running);
-        return code.loader instanceof CallerLoader both
-                ? both.code().run(work.code(), captured, arguments)
-                : bodies.body(work.code(), captured).invoke(arguments);
+        Object[] values = work.captures().sizeBytes() > 0
+                ? code.codec.decodeAll(work.captures(), port)
+                : storedCaptures(task, port);
+        return statics.run(
+                values,
+                running,
+                captured -> code.loader instanceof CallerLoader both
+                        ? both.code().run(work.code(), captured, arguments)
+                        : bodies.body(work.code(), captured).invoke(arguments));
     }
 
     private @Nullable Object[] storedCaptures(HostedTask task, RefsPort port) {

@@ -1,5 +1,6 @@
 package io.mobula.wire.value;
 
+import io.mobula.api.spi.StaticState;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class Constants {
         for (Field field : declaring.getDeclaredFields()) {
             int flags = field.getModifiers();
             boolean holds = field.getType() != Object.class && field.getType().isAssignableFrom(type);
-            if (!holds || !Modifier.isStatic(flags) || !Modifier.isFinal(flags) || found.contains(field)) continue;
+            if (!holds || !Modifier.isStatic(flags) || !StaticState.isFinal(field) || found.contains(field)) continue;
             if (field.trySetAccessible()) found.add(field);
         }
     }
