@@ -71,8 +71,7 @@ public final class ClassFileAnalysis implements CodeAnalysis {
 
     @Override
     public boolean mayChange(Field field, StaticState.Program program) {
-        return FieldChanges.exist(
-                field, ProgramClasses.of(program).all(program.all().get()));
+        return FieldChanges.exist(field, program);
     }
 
     @Override

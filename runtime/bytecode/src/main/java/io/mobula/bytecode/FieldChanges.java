@@ -1,10 +1,12 @@
 package io.mobula.bytecode;
 
+import io.mobula.api.spi.StaticState.Program;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -13,7 +15,9 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -32,12 +36,28 @@ final class FieldChanges {
         this.program = program;
     }
 
-    static boolean exist(Field field, List<ClassModel> program) {
+    static boolean exist(Field field, Program code) {
+        List<ClassModel> program = allClasses(code);
         var finder = new FieldChanges(field, program);
         return program.stream()
                 .filter(type -> mentions(type, field.getName()))
                 .flatMap(type -> type.methods().stream())
                 .anyMatch(method -> finder.changes(method) && finder.mayRun(method));
+    }
+
+    /** The classes of a source file that the JVM has compiled are in no folder, so only other classes lead to them. */
+    private static List<ClassModel> allClasses(Program program) {
+        ProgramClasses classes = ProgramClasses.of(program);
+        var names = new LinkedHashSet<>(program.all().get());
+        names.addAll(program.known());
+        for (StackTraceElement caller : program.callers())
+            names.add(caller.getClassName().replace('.', '/'));
+        var found = new ArrayList<>(classes.all(names));
+        for (int i = 0; i < found.size(); i++)
+            for (var constant : found.get(i).constantPool())
+                if (constant instanceof ClassEntry other && names.add(other.asInternalName()))
+                    classes.find(other.asInternalName()).ifPresent(found::add);
+        return found;
     }
 
     private static boolean mentions(ClassModel type, String member) {
