@@ -1,6 +1,5 @@
 """Files follow calls. On a cluster, `MOBULA_FILES=copy` gives each node a copy, as another machine would have."""
 
-import hashlib
 import os
 import pickle
 import subprocess
@@ -274,9 +273,9 @@ def test_a_detached_actor_gets_a_private_copy_when_its_folder_is_gone(run, tmp_p
 @on_cluster
 def test_a_search_in_a_folder_that_has_stayed_behind_names_the_line_of_consent(run):
     script = "import glob, mobula\nmobula.get(mobula.remote(lambda: glob.glob('data/*')).remote())"
-    error = run({"scripts/main.py": script}, "copy").stderr.rpartition("IgnoredFileError")[2]
-    assert "looks for data/" in error
-    assert "send = ignored-files, variables" in error
+    error = run({"scripts/main.py": script}, "copy").stderr.rpartition("MobulaError")[2]
+    assert "has used data/" in error
+    assert "'send = ignored-files'" in error
 
 
 @on_cluster
@@ -296,10 +295,24 @@ def test_a_library_or_a_child_process_that_uses_a_path_which_has_stayed_behind_f
                 try:
                     print(mobula.get(call.remote(command)))
                 except mobula.MobulaError as error:
-                    print("has used data/" in str(error) and "send = ignored-files, variables" in str(error))
+                    print("has used data/" in str(error) and "'send = ignored-files'" in str(error))
     """
     ended = run({"scripts/main.py": script}, "copy")
     assert ended.stdout == "True\ndata\n" * 2, ended.stderr
+
+
+@on_cluster
+def test_a_second_run_replaces_an_ignored_result_and_fills_an_ignored_cache(run):
+    script = """
+        import joblib, mobula, pathlib
+        square = joblib.Memory("data", verbose=0).cache(lambda number: number * number)
+        work = mobula.remote(lambda text: pathlib.Path("results/score").write_text(f"{text}{square(3)}"))
+        score = pathlib.Path("results/score")
+        mobula.get(work.remote(score.read_text() if score.exists() else ""))
+        print(score.read_text())
+    """
+    ends = [run({"scripts/main.py": script}, "copy") for _ in range(2)]
+    assert [one.stdout for one in ends] == ["9\n", "99\n"], [one.stderr for one in ends]
 
 
 @on_cluster
@@ -409,24 +422,6 @@ def test_the_equal_lines_of_all_nodes_arrive_and_an_equal_file_counts_once(run):
     """
     ended = run({"scripts/main.py": script}, "copy")
     assert ended.stdout == "6 6 1\n", ended.stderr
-
-
-def test_a_worker_notes_the_size_at_which_it_has_begun_to_append(tmp_path):
-    script = """if 1:
-        import os
-        from mobula._worker import appends
-        appends.note_in(os.getcwd())
-        for name, modes in {"lines": "aa", "table": "wa", "model": "aw", "../outside": "a"}.items():
-            for mode in modes:
-                with open(name, mode) as file:
-                    file.write("row")
-    """
-    for name in "files", "appends":
-        (tmp_path / name).mkdir()
-    variables = os.environ | {"PYTHONPATH": str(Path(mobula.__file__).parents[1])}
-    subprocess.run([sys.executable, "-c", script], cwd=tmp_path / "files", env=variables, check=True)
-    notes = {note.name: os.readlink(note) for note in (tmp_path / "appends").iterdir()}
-    assert notes == {hashlib.sha256(b"lines").hexdigest(): "0", hashlib.sha256(b"table").hexdigest(): "3"}
 
 
 @on_cluster

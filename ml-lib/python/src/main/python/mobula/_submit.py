@@ -13,6 +13,16 @@ from mobula._snapshot import CLOUDPICKLE_FILE
 from mobula._values import moved_paths
 from mobula.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
+_SITE = """import os, sys
+sys.path.remove(os.path.dirname(__file__))
+os.environ["PYTHONPATH"] = os.environ["PYTHONPATH"].partition(os.pathsep)[2]
+from importlib import machinery, util
+if hidden := machinery.PathFinder.find_spec(__name__):
+    hidden.loader.exec_module(util.module_from_spec(hidden))
+import mobula
+"""
+"""A `sitecustomize` that also guards a script without `import mobula`. It runs the one that it hides."""
+
 
 def leave_interpreter(original: bytes, top: str, home: str) -> None:
     """Writes a script that starts Python as this worker was started. The path of the original must arrive unchanged."""
@@ -25,6 +35,9 @@ def leave_interpreter(original: bytes, top: str, home: str) -> None:
     variables |= {name: os.environ[name] for name in ["TZDIR"] if name in os.environ}
     if Path(home, "withheld").exists():
         variables["MOBULA_WITHHELD_IN"] = home
+        (site := Path(home, "site")).mkdir()
+        (site / "sitecustomize.py").write_text(_SITE)
+        variables["PYTHONPATH"] = f"{site}{os.pathsep}{path}"
     Path(home, "python").write_text(
         f"export {shlex.join(f'{name}={value}' for name, value in variables.items())}\n"
         f'PATH={shlex.quote(os.path.dirname(sys.executable))}:$PATH exec {shlex.quote(sys.executable)} "$@"\n'

@@ -1,7 +1,7 @@
-"""Tells the node which files of its copy this worker appends to, so that the lines of all nodes are joined.
+"""Tells the node how this worker has opened the files of its copy. Once a file is closed, the kernel no longer knows.
 
-Once a file is closed, the kernel no longer knows how it was opened. So a note tells `KnownLogs` in Java:
-a link that is named after the file's path, and whose target is the size at which the appending began.
+The lines that all nodes append to a file are joined, and a whole new file replaces one that has stayed behind.
+`WriteNotes` reads the notes in Java. Each is a link that is named after the file's path.
 """
 
 import contextlib
@@ -12,8 +12,8 @@ from typing import Any
 
 
 def note_in(copy: str) -> None:
-    """Notes the appends to the files of this copy, for the rest of this process."""
-    top, notes = copy + os.sep, os.path.join(os.path.dirname(copy), "appends")
+    """Notes the appends to this copy, for the rest of this process. A link's target is the size before them."""
+    top = copy + os.sep
 
     def note(event: str, arguments: tuple[Any, ...]) -> None:
         if event != "open" or not arguments[2] & (os.O_APPEND | os.O_TRUNC) or isinstance(arguments[0], int):
@@ -22,11 +22,23 @@ def note_in(copy: str) -> None:
             path = os.path.realpath(os.fsdecode(arguments[0]))
             if not path.startswith(top):
                 return
-            link = os.path.join(notes, hashlib.sha256(os.fsencode(path[len(top) :])).hexdigest())
             if arguments[2] & os.O_TRUNC:
-                os.unlink(link)
+                os.unlink(_note_of(top, path))
             else:
-                os.symlink(str(os.path.getsize(path) if os.path.exists(path) else 0), link)
+                os.symlink(str(os.path.getsize(path) if os.path.exists(path) else 0), _note_of(top, path))
 
-    if os.path.isdir(notes):
+    if os.path.isdir(f"{top}../appends"):
         sys.addaudithook(note)
+
+
+def note_rewritten(top: str, path: str, is_rewritten: bool) -> None:
+    """Notes whether the file is written without regard to a withheld version. The top ends with a slash."""
+    with contextlib.suppress(OSError):  # the note is there already, or was never made
+        if is_rewritten:
+            os.symlink("0", _note_of(top, path) + ".whole")
+        else:
+            os.unlink(_note_of(top, path) + ".whole")
+
+
+def _note_of(top: str, path: str) -> str:
+    return f"{top}../appends/{hashlib.sha256(os.fsencode(path[len(top) :])).hexdigest()}"

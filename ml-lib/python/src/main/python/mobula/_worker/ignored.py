@@ -13,7 +13,7 @@ from types import FrameType
 from typing import Any
 
 from mobula._values.moved_paths import is_placeholder
-from mobula._worker import presence
+from mobula._worker import presence, unseen
 
 _FILES = (".mobula-left-out", ".mobula-ignored")
 """The second is the name in release `bab90e384`."""
@@ -36,6 +36,9 @@ _cleared: set[str] = set()
 
 _claimed: set[str] = set()
 """The ignored paths of which the code was told that they exist."""
+
+_versions: dict[str, tuple[int, int]] = {}
+"""For each copy that follows a program: the inode and the time of the list that `Placeholders` last wrote in Java."""
 
 _noted: set[str] = set()
 _remedy: str | None = None
@@ -61,8 +64,27 @@ def guard_paths(folder: str, entries: list[str], remedy: str | None) -> None:
     if not _paths:
         sys.addaudithook(_check)
         presence.add(_kind_of)
+    _take(folder, entries)
+    if remedy:
+        if not _versions:
+            unseen.watch(_withheld_at, _refuse_unless_cleared)
+        _versions[folder] = 0, 0
+
+
+def _follow_lists() -> None:
+    """The program may ignore further files, and a node learns the names in a folder to which work has written."""
+    for folder, known in _versions.items():
+        with contextlib.suppress(OSError):  # nobody watches the copy
+            status = os.stat(name := f"{os.path.dirname(folder)}/placeholders")
+            if (status.st_ino, status.st_mtime_ns) != known:
+                with open(name, "rb") as file:
+                    _take(folder, list(filter(None, os.fsdecode(file.read()).split("\0"))))
+                _versions[folder] = status.st_ino, status.st_mtime_ns
+
+
+def _take(folder: str, entries: list[str]) -> None:
     for spelling in (folder, os.path.realpath(folder)):
-        by_folder = _paths[spelling + os.sep] = {}
+        by_folder: dict[tuple[str, ...], dict[str, str]] = {}
         _absent.update(spelling + entry for entry in entries if entry.startswith("/"))
         for entry in (entry for entry in entries if not entry.startswith("/")):
             path, has_suffixes, suffixes = entry.partition("//")
@@ -71,9 +93,12 @@ def guard_paths(folder: str, entries: list[str], remedy: str | None) -> None:
                 _suffixes[f"{spelling}/{path}"] = {f".{one}" for one in suffixes.split("/")}
             *parents, name = path.rstrip("/").split("/")
             by_folder.setdefault(tuple(parents), {})[name] = path
+        _paths[spelling + os.sep] = by_folder
 
 
 def _check(event: str, arguments: tuple[Any, ...]) -> None:
+    if _versions:
+        unseen.check(event, arguments)
     if event == "shutil.rmtree":
         with contextlib.suppress(OSError, TypeError):
             _cleared.add(os.path.realpath(os.fsdecode(arguments[0])))
@@ -81,12 +106,14 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
         _note_removal(arguments[0])
     if event not in _EVENTS or isinstance(arguments[0], int):
         return
-    if event == "open" and arguments[2] & (os.O_CREAT | os.O_WRONLY):
+    if event == "open" and (arguments[2] & (os.O_CREAT | os.O_WRONLY) or unseen.is_showing()):
         return
     try:
-        wanted = os.path.abspath(_wanted(event, arguments))
+        wanted = _behind_links(os.path.abspath(_wanted(event, arguments)))
     except OSError:
         return  # the working folder is gone
+    if _versions and wanted.endswith("/func_code.py"):
+        return  # joblib then computes again. See `CachedCalls` in Java
     for parts, path, folder in _candidates(event, wanted):
         names = path.rstrip("/").split("/")
         is_inside = parts[: len(names)] == names
@@ -102,22 +129,50 @@ def _check(event: str, arguments: tuple[Any, ...]) -> None:
         if is_missing and is_beside and not _remedy and _holds_code(folder, names[:-1]):
             _note_gap(path)
         elif is_missing or (searches and not _is_watched(folder) and _is_empty_stand_in(folder + path)):
-            raise _not_sent(path, "lists the folder of" if is_beside else "looks for")
+            raise _not_sent(folder, path, "lists the folder of" if is_beside else "looks for")
 
 
-def _not_sent(path: str, deed: str = "looks for") -> IgnoredFileError:
+def _not_sent(top: str, path: str, deed: str = "looks for") -> IgnoredFileError:
+    if _versions and (not path.endswith("/") or _is_watched(top)):
+        unseen.show_to_kernel(top + path)  # so the work fails even if the code catches the error
     return IgnoredFileError(f"The code {deed} {path}, which was not sent{_advice(path)}")
+
+
+def _behind_links(wanted: str) -> str:
+    """A link of the project may lead to a path that has stayed behind."""
+    if not wanted.startswith(tuple(_paths)) or "\0" in wanted:
+        return wanted
+    if os.path.exists(wanted) and not is_placeholder(wanted):
+        return wanted
+    real = os.path.realpath(wanted)
+    return real if real.startswith(tuple(_paths)) else wanted
+
+
+def _withheld_at(wanted: str) -> unseen.Withheld | None:
+    """The withheld path that is this one, or contains it."""
+    wanted = _behind_links(wanted)
+    for parts, path, folder in _candidates("open", wanted):
+        names = path.rstrip("/").split("/")
+        if parts[: len(names)] == names:
+            return unseen.Withheld(folder, path, wanted)
+    return None
+
+
+def _refuse_unless_cleared(found: unseen.Withheld, deed: str) -> None:
+    if not _was_cleared(found.wanted):
+        raise _not_sent(found.top, found.path, deed)
 
 
 def _kind_of(wanted: str) -> presence.Kind | None:
     """An ignored folder is made, because code that has found it may write there. The names within it are unknown."""
+    wanted = _behind_links(wanted)
     for parts, path, folder in _candidates("open", wanted):
         names = path.rstrip("/").split("/")
         if parts[: len(names)] != names or _was_cleared(wanted):
             continue
         if parts != names:
             if path.endswith("/") and _may_have_suffix(folder + path, wanted):
-                raise _not_sent(path)
+                raise _not_sent(folder, path)
         elif not path.endswith("/"):
             _claimed.add(folder + path)
             return "file"
@@ -143,7 +198,7 @@ def _note_removal(removed: Any) -> None:
         wanted = os.path.abspath(os.fsdecode(removed))
         for _, path, folder in _candidates("open", wanted):
             if wanted == folder + path and _lacks_in_claimed(wanted, wanted):
-                raise _not_sent(path)
+                raise _not_sent(folder, path)
             if f"{wanted}/".startswith(f"{folder}{path.rstrip('/')}/") and not os.path.islink(wanted):
                 _cleared.add(os.path.realpath(wanted))
 
@@ -173,7 +228,9 @@ def _list_with_ignored_files(plain: Callable[[Any], list[Any]], path: Any = None
 
 def _advice(path: str) -> str:
     lines = f"In .mobulaignore, the line !/{path} sends it, and the line /{path} lets the code run without it"
-    return f". {lines}. {_remedy}" if _remedy else f" because Git ignores it or it may be private. {lines}"
+    if _remedy:
+        return f". {lines}, but then nothing written there comes back. {_remedy}"
+    return f" because Git ignores it or it may be private. {lines}"
 
 
 def _is_watched(top: str) -> bool:
@@ -205,6 +262,8 @@ def _wanted(event: str, arguments: tuple[Any, ...]) -> str:
 
 def _candidates(event: str, wanted: str) -> Iterator[tuple[list[str], str, str]]:
     """The names of the wanted path within its copy, each ignored path that it may reach, and that copy."""
+    if _versions and (wanted + os.sep).startswith(tuple(_paths)):
+        _follow_lists()
     for folder, by_folder in _paths.items():
         if (wanted + os.sep).startswith(folder):
             parts = [part for part in wanted[len(folder) :].split(os.sep) if part]
@@ -234,8 +293,7 @@ def _reaches(pattern: Sequence[str], names: Sequence[str], is_folder: bool) -> b
 
 def _is_called_by_project(frame: FrameType | None) -> bool:
     """Imports, globs and libraries also list folders, but look for something else there."""
-    if frame is not None and frame.f_code is _list_with_ignored_files.__code__:
-        frame = frame.f_back
+    frame = presence.past_wrapper(frame)
     while frame is not None and frame.f_globals.get("__name__", "").partition(".")[0] in ("os", "pathlib"):
         if frame.f_code.co_name not in ("walk", "_walk", "iterdir", "_scandir"):
             return False

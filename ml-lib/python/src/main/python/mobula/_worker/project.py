@@ -25,6 +25,7 @@ def use_folder(original: str, top: str, withheld: list[str], remedy: str) -> Non
     sys.path += filter(None, os.environ.get("MOBULA_FURTHER_PACKAGES", "").split(os.pathsep))
     if top != original:
         moved_paths.use_copy(original, top)
+    if top != original or withheld:
         appends.note_in(top)
     if withheld:
         ignored.guard_paths(top, withheld, remedy)

@@ -14,6 +14,7 @@ from typing import Any
 from mobula._protocol import connection
 from mobula._protocol.caller import ask
 from mobula._snapshot import digest
+from mobula._worker import presence
 
 _MAX_PARTS = 100_000
 _MAX_PATHS = 10_001
@@ -58,7 +59,7 @@ def note_result(value: object) -> None:
 def _note(event: str, arguments: tuple[Any, ...]) -> None:
     if event not in _EVENTS or len(_used) >= _MAX_PATHS or not isinstance(arguments[0] or ".", str | os.PathLike):
         return
-    caller = sys._getframe().f_back
+    caller = presence.past_wrapper(sys._getframe().f_back)
     if caller is None or str(caller.f_globals.get("__name__")).startswith(("importlib", "_frozen", "mobula.")):
         return
     try:

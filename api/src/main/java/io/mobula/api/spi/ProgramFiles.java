@@ -45,8 +45,10 @@ public interface ProgramFiles {
     /** The relative paths that have stayed with the user. That of a folder ends with a slash. */
     List<String> withheld();
 
-    /** Tells the user how to send the paths and variables that have stayed behind. */
+    /** Tells the user how to send the paths that have stayed behind. */
     String remedy();
+
+    String remedyForWithheldVariables();
 
     /** The place of the program's working folder here. */
     Path workingFolder();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,6 +34,13 @@ public record SubmittedFolder(Path path) {
     private static final String ORIGINAL = "original";
 
     private static final String WITHHELD = "withheld";
+    private static final String REMEDY_FOR_VARIABLES = "remedy-for-variables";
+
+    /** For each withheld log, how many of the job's bytes the user has got. */
+    private static final String APPENDED = "appended";
+
+    /** The same after the last fetch, until its files are known to have arrived. */
+    private static final String APPENDED_NEXT = "appended-next";
 
     /** It deletes itself, because the variables may hold passwords. */
     private static String startScript(Path working, String exports, String note) {
@@ -68,7 +76,7 @@ public record SubmittedFolder(Path path) {
      * @param paths as in {@link ProgramFiles#withheld}
      * @param variables only their names
      */
-    public record Withheld(List<String> paths, List<String> variables, String remedy) {
+    public record Withheld(List<String> paths, List<String> variables, String remedy, String remedyForVariables) {
         private static final int MAX_NOTED_PATHS = 8;
 
         /** Empty unless this folder is the project of a submitted script that lacks something. */
@@ -82,7 +90,16 @@ public record SubmittedFolder(Path path) {
             List<String> items =
                     List.of(Files.readString(top.resolveSibling(WITHHELD)).split("\0", -1));
             int gap = items.indexOf("");
-            return new Withheld(items.subList(1, gap), items.subList(gap + 1, items.size()), items.getFirst());
+            Path second = top.resolveSibling(REMEDY_FOR_VARIABLES);
+            return new Withheld(
+                    items.subList(1, gap),
+                    items.subList(gap + 1, items.size()),
+                    items.getFirst(),
+                    Files.exists(second) ? Files.readString(second) : items.getFirst());
+        }
+
+        boolean covers(String path) {
+            return paths.stream().anyMatch(one -> one.endsWith("/") ? path.startsWith(one) : path.equals(one));
         }
 
         /** The first line of the job's log, or an empty text. Java's own error for a missing file cannot name the cause. */
@@ -96,6 +113,8 @@ public record SubmittedFolder(Path path) {
         /** NUL separates the items: the remedy, the paths, an empty item, and the variables. */
         void saveIn(Path home) throws IOException {
             if (paths.isEmpty() && variables.isEmpty()) return;
+            Files.createDirectories(new WriteNotes(home.resolve(FILES)).folder());
+            Files.writeString(home.resolve(REMEDY_FOR_VARIABLES), remedyForVariables);
             Files.writeString(
                     home.resolve(WITHHELD),
                     Stream.of(List.of(remedy), paths, List.of(""), variables)
@@ -129,7 +148,8 @@ public record SubmittedFolder(Path path) {
             all.putAll(variables);
             List<String> lacking =
                     offered.stream().filter(name -> !all.containsKey(name)).toList();
-            var withheld = new Withheld(program.withheld(), lacking, program.remedy());
+            var withheld =
+                    new Withheld(program.withheld(), lacking, program.remedy(), program.remedyForWithheldVariables());
             withheld.saveIn(home);
             String exports = all.entrySet().stream()
                     .filter(variable ->
@@ -170,6 +190,20 @@ public record SubmittedFolder(Path path) {
             fetched.conflicts.addAll(late.conflicts());
             return fetched;
         }
+    }
+
+    /** Call it when a {@link Fetch} has succeeded. The next one then leaves out the lines of logs that this one has brought. */
+    public record Confirm(String job) implements Task<Boolean> {
+        @Override
+        public Boolean call() throws IOException {
+            return of(job).confirm();
+        }
+    }
+
+    boolean confirm() throws IOException {
+        if (!Files.exists(path.resolve(APPENDED_NEXT))) return false;
+        Files.move(path.resolve(APPENDED_NEXT), path.resolve(APPENDED), StandardCopyOption.ATOMIC_MOVE);
+        return true;
     }
 
     /**
@@ -283,11 +317,37 @@ public record SubmittedFolder(Path path) {
         Properties index = index();
         Path top = path.resolve(FILES);
         var fetched = new Fetched(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Optional<Withheld> withheld =
+                Files.exists(path.resolve(WITHHELD)) ? Optional.of(Withheld.read(top)) : Optional.empty();
+        var notes = new WriteNotes(top);
+        Properties appended = Files.exists(path.resolve(APPENDED)) ? load(APPENDED) : new Properties();
         for (Path file : files(top)) {
             String name = top.relativize(file).toString();
             String known = index.getProperty(name, "");
             Path own = target.resolve(name);
-            if (known.startsWith(stamp(file)) || (Files.isRegularFile(own) && Files.mismatch(own, file) < 0)) continue;
+            boolean isPlaceholder = ProgramFiles.isPlaceholder(own); // a read of it would fail this task
+            if (withheld.filter(lack -> lack.covers(name)).isPresent() && Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+                boolean isRewritten = notes.isRewritten(name);
+                if (isRewritten && (isPlaceholder || !Files.exists(own, NOFOLLOW_LINKS))) {
+                    new WriteNotes(target).noteRewritten(name);
+                    var _ = append(file, 0, own); // deleting a placeholder would fail this task too
+                    Files.setPosixFilePermissions(own, Files.getPosixFilePermissions(file));
+                    fetched.copied.add(name);
+                    continue;
+                }
+                if (!isRewritten
+                        && (WriteNotes.isNameOfLog(name)
+                                || notes.appendedFrom(name).equals(OptionalLong.of(0)))) {
+                    long start = Long.parseLong(appended.getProperty(name, "0"));
+                    if (start >= Files.size(file)) continue;
+                    new WriteNotes(target).noteAppended(name);
+                    appended.setProperty(name, Long.toString(append(file, start, own)));
+                    fetched.copied.add(name);
+                    continue;
+                }
+            }
+            boolean isEqual = !isPlaceholder && Files.isRegularFile(own) && Files.mismatch(own, file) < 0;
+            if (known.startsWith(stamp(file)) || isEqual) continue;
             boolean isEdited = Files.exists(own, NOFOLLOW_LINKS) && !known.contains(stamp(own));
             Path place = isEdited ? target.resolve(name + "." + job) : own;
             Files.createDirectories(place.resolveSibling(""));
@@ -299,15 +359,30 @@ public record SubmittedFolder(Path path) {
             if (!Files.exists(top.resolve(name), NOFOLLOW_LINKS) && Files.exists(target.resolve(name)))
                 fetched.deleted.add(name);
         save(index);
+        if (!appended.isEmpty()) AtomicFile.at(path.resolve(APPENDED_NEXT)).write(out -> appended.store(out, null));
         return fetched;
     }
 
-    private Properties index() throws IOException {
-        var index = new Properties();
-        try (var in = Files.newBufferedReader(path.resolve(INDEX))) {
-            index.load(in);
+    /** Appends the bytes of the source from this offset on. Returns the offset after them. */
+    private static long append(Path source, long offset, Path target) throws IOException {
+        Files.createDirectories(target.resolveSibling(""));
+        try (var in = Files.newInputStream(source);
+                var out = Files.newOutputStream(target, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            in.skipNBytes(offset);
+            return offset + in.transferTo(out);
         }
-        return index;
+    }
+
+    private Properties index() throws IOException {
+        return load(INDEX);
+    }
+
+    private Properties load(String name) throws IOException {
+        var properties = new Properties();
+        try (var in = Files.newBufferedReader(path.resolve(name))) {
+            properties.load(in);
+        }
+        return properties;
     }
 
     private void save(Properties index) throws IOException {

@@ -33,6 +33,24 @@ class SubmittedFolderTest {
     }
 
     @Test
+    void aFetchAppendsTheNewLinesOfAWithheldLogUntilTheyHaveArrived() throws IOException {
+        var folder = new SubmittedFolder(home);
+        folder.fill(project);
+        new SubmittedFolder.Withheld(List.of("run.log"), List.of(), "Agree", "Agree").saveIn(home);
+        Path own = Files.writeString(project.resolve("run.log"), "old ");
+        Files.writeString(home.resolve("files/run.log"), "1 ");
+
+        assertEquals(List.of("run.log"), folder.deliver(project, "job-1").copied());
+        Files.writeString(own, "old "); // as after a fetch that has failed
+        assertEquals(List.of("run.log"), folder.deliver(project, "job-1").copied());
+        assertTrue(folder.confirm());
+        assertEquals(List.of(), folder.deliver(project, "job-1").copied());
+        Files.writeString(home.resolve("files/run.log"), "1 2");
+        assertEquals(List.of("run.log"), folder.deliver(project, "job-1").copied());
+        assertEquals("old 1 2", Files.readString(own));
+    }
+
+    @Test
     void repeatedFetchesFollowTheJobAndDestroyNothingOfTheUser() throws IOException {
         for (String name : List.of("both", "user", "gone")) Files.writeString(project.resolve(name), "");
         var folder = new SubmittedFolder(home);

@@ -129,7 +129,9 @@ class ProgramsOnHostsProcessIT {
                 "true\nhello\nblue 7 Asia/Tokyo 0,5 true true\n",
                 outputOf("mill", "COLOUR=blue TZ=Asia/Tokyo mobula run -Drate=7 -cp data Copy.java"));
         lab.fails(
-                "cd mill; rm -r results .mobulaproject; mobula run Copy.java", "stay on this machine: data/", CONSENT);
+                "cd mill; rm -r results .mobulaproject; mobula run Copy.java",
+                "stay on this machine: data/",
+                "'send = ignored-files'");
     }
 
     @Test
@@ -155,7 +157,10 @@ class ProgramsOnHostsProcessIT {
                     }
                 }
                 """);
-        lab.fails("cd paint; COLOUR=ultramarine mobula run Paint.java", "environment variable COLOUR", CONSENT);
+        lab.fails(
+                "cd paint; COLOUR=ultramarine mobula run Paint.java",
+                "environment variable COLOUR",
+                "'send = variables'");
         assertEquals("grey\n", outputOf("paint", "mobula run Paint.java"));
 
         lab.save("paint/.mobulaproject", CONSENT);

@@ -175,6 +175,7 @@ record ScriptJobs(TargetOption cluster, Console console) {
                 Providers.get().connectWithStore(cluster.connectOptions(), offer(top, top.get(), top.get()))) {
             Instant start = Instant.now().minusSeconds(1);
             SubmittedFolder.Fetched fetched = run(session, node, new SubmittedFolder.Fetch(job.id()));
+            var _ = run(session, node, new SubmittedFolder.Confirm(job.id()));
             if (fetched.copied().isEmpty() && fetched.beside().isEmpty())
                 console.err().println(job.id() + " has no new files");
             List<String> missing = fetched.copied().stream()

@@ -27,7 +27,7 @@ final class BorrowedSettings implements AutoCloseable {
         Map<String, String> variables = changeableVariables();
         program.variables().forEach((name, value) -> put(variables, name, value));
         if (withheld.isEmpty()) return;
-        replaceVariables(new GuardedVariables(variables, withheld, program.remedy()));
+        replaceVariables(new GuardedVariables(variables, withheld, program.remedyForWithheldVariables()));
         undo.push(() -> replaceVariables(variables));
     }
 

@@ -30,6 +30,12 @@ public record Consent(boolean sendsIgnoredFiles, boolean sendsVariables) {
     private static final String REFUSAL = "send = none";
     private static final Pattern SETTING = Pattern.compile("send\\s*=\\s*(.*)");
 
+    /** The setting that gives this consent. */
+    String line() {
+        if (sendsIgnoredFiles == sendsVariables) return sendsVariables ? LINE : REFUSAL;
+        return sendsVariables ? "send = variables" : "send = ignored-files";
+    }
+
     /** Empty if the user has not decided. */
     static Optional<Consent> read(Path root) throws IOException {
         Path file = root.resolve(FILE);

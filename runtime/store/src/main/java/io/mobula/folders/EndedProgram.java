@@ -155,8 +155,12 @@ final class EndedProgram implements FolderAuthority {
                 .map(SavedChange::getChange)
                 .orElse(change)
                 .getBefore();
+        boolean isRewritten = change.getIsRewritten()
+                || present.filter(earlier ->
+                                !earlier.getIsDelivered() && earlier.getChange().getIsRewritten())
+                        .isPresent();
         return SavedChange.newBuilder()
-                .setChange(change.toBuilder().setBefore(before))
+                .setChange(change.toBuilder().setBefore(before).setIsRewritten(isRewritten))
                 .setNode(node)
                 .build();
     }

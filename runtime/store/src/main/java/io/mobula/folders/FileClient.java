@@ -354,6 +354,11 @@ public final class FileClient implements JobFiles, ProgramFiles, BlobSource, Aut
     }
 
     @Override
+    public String remedyForWithheldVariables() {
+        return welcome.getRemedyForVariables().isEmpty() ? remedy() : welcome.getRemedyForVariables();
+    }
+
+    @Override
     public Map<String, String> settings() {
         return welcome.getSettingsMap();
     }

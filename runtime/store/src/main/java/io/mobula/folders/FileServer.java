@@ -114,7 +114,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         public Settings withConsent() {
             OfferedFolder asked = folder.afterQuestion(offer.terminal());
             if (asked.consent().isEmpty() && !offer.variables().isEmpty())
-                notes.accept("Other machines do not get your environment variables. " + asked.remedy());
+                notes.accept("Other machines do not get your environment variables. " + asked.remedyForVariables());
             return new Settings(offer, asked, cache, keptFiles, alwaysCopies, notes);
         }
     }
@@ -181,7 +181,7 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
     public Optional<String> remedyForVariables() {
         return sendsVariables(executors.areAllOnThisMachine())
                 ? Optional.empty()
-                : Optional.of(settings.folder.remedy());
+                : Optional.of(settings.folder.remedyForVariables());
     }
 
     /** A copy follows only its own program. */
@@ -361,6 +361,8 @@ public final class FileServer implements JobFiles, BlobSource, AutoCloseable {
         if (ProgramRoot.isShared(root) || noted.size() > MAX_NOTED_PATHS) return;
         List<String> paths = page.getEntriesList().stream()
                 .filter(Entries::isWithheld)
+                .filter(entry -> noted.stream()
+                        .noneMatch(one -> one.endsWith("/") && entry.getPath().startsWith(one)))
                 .map(Entries::shown)
                 .sorted()
                 .filter(noted::add)

@@ -164,10 +164,8 @@ final class FolderCopy implements LocalFolder {
     }
 
     List<String> withheld() {
-        return Stream.concat(knownWithheld.stream(), program.withheld().stream())
-                .sorted()
-                .distinct()
-                .toList();
+        Stream<String> all = Stream.concat(knownWithheld.stream(), program.withheld().stream());
+        return CachedCalls.leaveOut(all.sorted().distinct().toList(), index.root());
     }
 
     Placeholders.Uses placeholderUses() {
@@ -284,7 +282,7 @@ final class FolderCopy implements LocalFolder {
     @Override
     public void publish() {
         boolean hasNews = watch.news() > publishedNews || (hasOpenFiles && runningBodies.get() == 0);
-        if (hasNews && !worker.isClosed()) run(() -> returnChanges(this::isDue));
+        if ((hasNews || hasRefused.get()) && !worker.isClosed()) run(() -> returnChanges(this::isDue));
     }
 
     /** An open file may be half written while a body runs. Saving a service's log for each request would take too long. */
@@ -378,11 +376,12 @@ final class FolderCopy implements LocalFolder {
                         && before.getKind() == FileKind.FILE
                         && after.getKind() == FileKind.FILE
                         && !Entries.haveSameContent(before, after);
-                if (isHeldBack) conflict.compareAndSet(null, notReplaced(path));
+                if (isHeldBack) conflict.compareAndSet(null, placeholders.uses().whyNotReplaced(path, node));
                 commit.add(Change.newBuilder()
                         .setBefore(isHeldBack ? Entries.absent(path) : before)
                         .setAfter(after)
                         .setIsAppended(isAppended)
+                        .setIsRewritten(!mayBeWrong && logs.notes.isRewritten(path))
                         .build());
                 undo.put(path, index.get(path));
                 index.put(changed.get(path)); // the program fetches the bytes through the index
@@ -392,6 +391,7 @@ final class FolderCopy implements LocalFolder {
                 outcome.conflict().ifPresent(message -> conflict.compareAndSet(null, message));
                 outcome.refused().stream().filter(this::isDatabase).forEach(refusedDatabases::add);
                 unread.addAll(outcome.unread());
+                for (String path : undo.keySet()) if (!unread.contains(path)) logs.notes.forgetRewritten(path);
                 undo.keySet().retainAll(unread);
                 versions.heard(link.program(), outcome.version());
             } finally {
@@ -399,11 +399,6 @@ final class FolderCopy implements LocalFolder {
             }
         }
         return unread;
-    }
-
-    private String notReplaced(String path) {
-        return PrintableText.of("The program keeps its version of " + path + ", because work on " + node
-                + " has also used " + placeholders.uses().lastPath() + ", which was not sent");
     }
 
     /** Work that outlives its program goes on without it. */

@@ -1,5 +1,7 @@
 package io.mobula.folders;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
 import io.mobula.api.spi.PrivateFolder;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The folder {@code kept-files}, with the losers of conflicts and the user's files that work has deleted. Each program has
+ * The folder {@code kept-files}, with the losers of conflicts and the user's files that work has deleted or replaced unseen. Each program has
  * a folder in it, and each of its commits a folder in that one. Drafts lie at the top. Thread safety: any thread.
  */
 final class KeptVersions {
@@ -45,9 +47,22 @@ final class KeptVersions {
 
     /** Moves the file into the folder with this name, and returns its new place. */
     synchronized Path keep(Path file, String commit, String path) throws IOException {
+        return count(Files.move(file, placeFor(commit, path)), commit);
+    }
+
+    /** Like {@link #keep}, for a file whose path must not be empty before it is replaced. */
+    synchronized void keepCopy(Path file, String commit, String path) throws IOException {
+        var _ = count(Files.copy(file, placeFor(commit, path), COPY_ATTRIBUTES), commit);
+    }
+
+    private Path placeFor(String commit, String path) throws IOException {
         Path kept = ofProgram.resolve(commit).resolve(path);
         Files.createDirectories(kept.resolveSibling(""));
-        totalBytes += Files.size(Files.move(file, kept));
+        return kept;
+    }
+
+    private Path count(Path kept, String commit) throws IOException {
+        totalBytes += Files.size(kept);
         if (totalBytes > MAX_BYTES) trim(ofProgram.resolve(commit));
         return kept;
     }

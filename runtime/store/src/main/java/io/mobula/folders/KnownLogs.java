@@ -1,38 +1,37 @@
 package io.mobula.folders;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.mobula.code.Sha256;
+import io.mobula.api.spi.WriteNotes;
 import io.mobula.folders.proto.FileEntry;
 import io.mobula.folders.proto.FileKind;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
  * The files of a copy to which work appends. Their new bytes are added to those of other machines (FILE-4).
  *
  * <p>The bytes alone cannot tell that: two tasks that write the same new file want it once. The kernel tells it only while
- * the file is open. For a closed file, there is a Python worker's note (see {@code appends.py}), and the name.
+ * the file is open. For a closed file, there are the {@link WriteNotes} of Python, and the name.
  *
  * <p>One thread at a time may use it.
  */
 final class KnownLogs {
+    final WriteNotes notes;
+
     private final Path root;
-    private final Path notes;
     private final Set<String> seenOpen = new HashSet<>();
 
     /** Forgets the notes of earlier programs. */
     KnownLogs(Path root) throws IOException {
         this.root = root;
-        notes = root.resolveSibling("appends");
-        FileTrees.delete(notes);
-        Files.createDirectory(notes);
+        notes = new WriteNotes(root);
+        FileTrees.delete(notes.folder());
+        Files.createDirectory(notes.folder());
     }
 
     /** Asks the kernel about these files. */
@@ -49,34 +48,25 @@ final class KnownLogs {
     /** Whether the bytes that follow this state of a file are appended ones. */
     boolean isLog(FileEntry state) throws IOException {
         String path = state.getPath();
-        return isKeptOpen(path) || path.endsWith(".log") || isNoted(state);
+        return isKeptOpen(path) || WriteNotes.isNameOfLog(path) || isNoted(state);
     }
 
     /** Whether a change has appended, if its file still begins as before. */
     boolean hasAppended(FileEntry before, FileEntry after) throws IOException {
         if (after.getKind() != FileKind.FILE) {
             seenOpen.remove(after.getPath());
-            Files.deleteIfExists(noteOf(after.getPath()));
+            notes.forgetAppended(after.getPath());
             return false;
         }
         boolean isSameFile = before.getKind() != FileKind.FILE || before.getIdentity() == after.getIdentity();
         return isKeptOpen(after.getPath()) || (isSameFile && isLog(before));
     }
 
-    /** A note has the size at which the appending began. The bytes before that were written in another way. */
     private boolean isNoted(FileEntry state) throws IOException {
-        Path note = noteOf(state.getPath());
-        try {
-            if (!Files.isSymbolicLink(note)) return false;
-            if (Long.parseLong(Files.readSymbolicLink(note).toString()) <= state.getSizeBytes()) return true;
-            Files.delete(note); // the next append makes a new one
-        } catch (NoSuchFileException rewritten) {
-            // The worker has opened the file in another way.
-        }
+        OptionalLong start = notes.appendedFrom(state.getPath());
+        if (start.isEmpty()) return false;
+        if (start.getAsLong() <= state.getSizeBytes()) return true;
+        notes.forgetAppended(state.getPath()); // the next append makes a new note
         return false;
-    }
-
-    private Path noteOf(String path) {
-        return notes.resolve(Sha256.of(path.getBytes(UTF_8)));
     }
 }

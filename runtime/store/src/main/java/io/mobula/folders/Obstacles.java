@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class Obstacles {
     static final String ONE_WRITER = "Let one actor own it, or give each task a file of its own";
+    static final String IS_OPEN = "the program has it open for writing. Close it before the call";
 
     private final FolderIndex index;
     private final String remedy;
@@ -33,7 +34,7 @@ final class Obstacles {
     }
 
     static String notSent(String remedy) {
-        return "the program has its own version, which was not sent. To send it, name it after a ! in "
+        return "the program has its own version, which was not sent, and the work may have needed it. To send it, name it after a ! in "
                 + IgnoreRules.OWN_FILE + ". To replace it, first move it away. " + remedy;
     }
 
@@ -42,6 +43,10 @@ final class Obstacles {
         deletesOpenFile = changes.stream()
                 .filter(change -> change.getAfter().getKind() == FileKind.ABSENT && !Entries.keepsContent(change))
                 .anyMatch(change -> open.isWritten(change.getAfter().getPath()));
+    }
+
+    boolean isOpenForWriting(String path) {
+        return open.isWritten(path);
     }
 
     /** Returns why the change cannot be applied. */
@@ -53,8 +58,7 @@ final class Obstacles {
                             + ", which was not sent. Delete or move it in the program"
                             + (Entries.isWithheld(index.kind(hidden)) ? ", or send it. " + remedy : ""));
         if (Entries.keepsContent(change)) return Optional.empty();
-        if (deletesOpenFile && open.isWritten(path))
-            return Optional.of("the program has it open for writing. Close it before the call");
+        if (deletesOpenFile && open.isWritten(path)) return Optional.of(IS_OPEN);
         return !change.getIsAppended() && isInUse(index.entry(path), change.getAfter(), open)
                 ? Optional.of("the program has locked it, or has it open as a database. Close it before the call")
                 : Optional.empty();

@@ -57,12 +57,20 @@ public record OfferedFolder(Path root, Optional<Consent> consent) {
         return consent.orElse(Consent.NONE).sendsVariables();
     }
 
-    /** Says how to send the things that stay behind. */
+    /** Says how to send the paths that stay behind. */
     String remedy() {
+        return remedy("all ignored files", new Consent(true, sendsVariables()));
+    }
+
+    String remedyForVariables() {
+        boolean sendsFiles = consent.orElse(Consent.NONE).sendsIgnoredFiles();
+        return remedy("your variables and other private values", new Consent(sendsFiles, true));
+    }
+
+    private String remedy(String things, Consent needed) {
         return ProgramRoot.isShared(root)
                 ? "Only code is sent from " + root + ", so give the program a folder of its own"
-                : "To send all private files and values, put the line '" + Consent.LINE + "' into "
-                        + root.resolve(Consent.FILE);
+                : "To send " + things + ", put the line '" + needed.line() + "' into " + root.resolve(Consent.FILE);
     }
 
     /** Describes the top, or another folder from which the program imports. */

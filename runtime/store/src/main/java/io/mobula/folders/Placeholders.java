@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.OwnListings;
@@ -53,11 +54,16 @@ final class Placeholders implements AutoCloseable {
         String describe(String remedy) {
             return " has used " + PrintableText.of(lastPath) + ", which was not sent. In " + advice(lastPath, remedy);
         }
+
+        String whyNotReplaced(String path, String node) {
+            return PrintableText.of("The program keeps its version of " + path + ", because work on " + node
+                    + " has also used " + lastPath + ", which was not sent");
+        }
     }
 
     private static String advice(String path, String remedy) {
         return PrintableText.of(IgnoreRules.OWN_FILE + ", the line !/" + path + " sends it, and the line /" + path
-                        + " lets the work run without it. ")
+                        + " lets the work run without it, but then nothing written there comes back. ")
                 + remedy;
     }
 
@@ -86,6 +92,9 @@ final class Placeholders implements AutoCloseable {
 
     private final Set<String> writtenFolders = new HashSet<>();
 
+    /** The paths that the file {@link #list} has. */
+    private Set<String> listed = Set.of();
+
     /** The listed subfolders of written folders. Only the program knows whether it has them too. */
     private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
 
@@ -104,6 +113,7 @@ final class Placeholders implements AutoCloseable {
         this.remedy = remedy;
         this.hasInotify = hasInotify;
         ownListings = new OwnListings(root);
+        var _ = list().toFile().delete(); // that of a killed executor
     }
 
     /** Makes the placeholders of these paths where nothing else lies, and deletes all others. Fails if it cannot watch one. */
@@ -115,7 +125,18 @@ final class Placeholders implements AutoCloseable {
         for (String path : withheld)
             if (!watches.containsKey(path) && UNUSED_ENDINGS.stream().noneMatch(path::endsWith)) add(path);
         remove(watches.keySet().stream().filter(path -> !wanted.contains(path))); // now these folders have all names
+        if (!listed.equals(watches.keySet())) {
+            Path draft =
+                    Files.writeString(root.resolveSibling("placeholders.new"), String.join("\0", watches.keySet()));
+            Files.move(draft, list(), ATOMIC_MOVE);
+            listed = Set.copyOf(watches.keySet());
+        }
         isOutdated = false;
+    }
+
+    /** Tells the running Python workers which paths are withheld now. {@code ignored.py} reads it. */
+    private Path list() {
+        return root.resolveSibling("placeholders");
     }
 
     /** It is watched before it gets its name, because an unwatched one would pass for empty data. */
@@ -236,8 +257,8 @@ final class Placeholders implements AutoCloseable {
     }
 
     /** Counts the listing of each of these folders that has turned out to lack something. */
-    synchronized void judge(Set<String> listed) {
-        for (String name : listed) {
+    synchronized void judge(Set<String> folders) {
+        for (String name : folders) {
             String folder = name + "/";
             String next = watches.ceilingKey(folder);
             if (next != null && next.startsWith(folder)) count(Entries.parent(name) + "/");
@@ -331,6 +352,7 @@ final class Placeholders implements AutoCloseable {
             watches.clear();
             kernel.ifPresent(Inotify::close);
             kernel = Optional.empty();
+            Files.deleteIfExists(list());
             FileTrees.delete(ownListings.notes());
         }
     }

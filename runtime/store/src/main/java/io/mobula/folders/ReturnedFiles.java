@@ -21,13 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /** Applies the changes of executors to the program's folder, and destroys nothing that they have not seen (FILE-4). Thread safety: any thread. */
 final class ReturnedFiles {
-    /** An entry of {@code joblib.Memory}. The hash stands for the call, so the version of any node serves. */
-    private static final Pattern CACHED_CALL = Pattern.compile(".*/\\p{XDigit}{32}/(output\\.pkl|metadata\\.json)");
-
     /** A program may write its first files this long before an executor asks for any. */
     private static final Duration LEAD_TIME = Duration.ofMinutes(10);
 
@@ -245,33 +241,51 @@ final class ReturnedFiles {
             FileEntry after = change.getAfter();
             FileEntry present = folder.index.entry(after.getPath());
             Path place = placeOf(after.getPath());
-            if (change.getIsAppended() && Files.isRegularFile(place, NOFOLLOW_LINKS) && continues(change)) {
+            boolean isUnseen = !Entries.travels(present)
+                    && Files.exists(place, NOFOLLOW_LINKS)
+                    && !ProgramFiles.isPlaceholder(place);
+            boolean isAppended = change.getIsAppended() && !(isUnseen && change.getIsRewritten());
+            if (isAppended && Files.isRegularFile(place, NOFOLLOW_LINKS) && continues(change)) {
                 LogFiles.append(
                         place,
                         drafts.of(after).orElseThrow(),
                         change.getBefore().getSizeBytes());
                 applyPermissions(change);
-            } else if (!Entries.travels(present)
-                    && Files.exists(place, NOFOLLOW_LINKS)
-                    && !ProgramFiles.isPlaceholder(place)) return adopt(after);
+            } else if (isUnseen) return adopt(change);
             else if (isAsSeen(change)) write(change);
             else if (addsNothing(change, present)) applyPermissions(change);
-            else if (!isCachedCall(place))
+            else if (!CachedCalls.isResult(place))
                 return Optional.of(
                         "so has another node, or something on the program's machine. Give each task a file of its own, or name a cache or scratch file in "
                                 + IgnoreRules.OWN_FILE);
             return Optional.empty();
         }
 
-        /** For a path that has stayed behind. The work could not see it, so it may only have made the same again. */
-        private Optional<String> adopt(FileEntry after) throws IOException {
+        /** For a path that has stayed behind. The work could not see it, so it must have made the same, or not have cared. */
+        private Optional<String> adopt(Change change) throws IOException {
+            FileEntry after = change.getAfter();
             Path place = placeOf(after.getPath());
-            Optional<Path> draft = drafts.of(after);
+            Optional<Path> draft = drafts.of(after).filter(_ -> Files.isRegularFile(place));
             boolean isAlready = Files.isDirectory(place)
                     ? after.getKind() == FileKind.FOLDER
-                    : draft.isPresent() && Files.isRegularFile(place) && Files.mismatch(place, draft.get()) < 0;
-            if (!isAlready) return Optional.of(Obstacles.notSent(remedy));
-            folder.record(FolderIndex.plain(after));
+                    : draft.isPresent() && Files.mismatch(place, draft.get()) < 0;
+            if (isAlready) folder.record(FolderIndex.plain(after));
+            else if (draft.isPresent() && (change.getIsRewritten() || CachedCalls.isResult(place)))
+                return replaceUnseen(after, draft.get());
+            else return Optional.of(Obstacles.notSent(remedy));
+            return Optional.empty();
+        }
+
+        /** The new file gets the permissions of the old one, which may be a secret. */
+        private Optional<String> replaceUnseen(FileEntry after, Path draft) throws IOException {
+            String path = after.getPath();
+            Path place = placeOf(path);
+            if (obstacles.isOpenForWriting(path)) return Optional.of(Obstacles.IS_OPEN);
+            if (!Files.isWritable(place)) return Optional.of("the program may not write it");
+            int permissions = FileStatus.of(place).orElseThrow().mode() & FileStatus.PERMISSIONS;
+            kept.keepCopy(place, "replaced-" + commits, path);
+            folder.record(
+                    writer.write(after.toBuilder().setPermissions(permissions).build(), Optional.of(draft)));
             return Optional.empty();
         }
 
@@ -317,9 +331,5 @@ final class ReturnedFiles {
 
     private Path placeOf(String path) {
         return folder.index.root().resolve(path);
-    }
-
-    private static boolean isCachedCall(Path file) {
-        return CACHED_CALL.matcher(file.toString()).matches() && Files.exists(file.resolveSibling("../func_code.py"));
     }
 }

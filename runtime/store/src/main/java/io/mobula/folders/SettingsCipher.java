@@ -39,7 +39,7 @@ public record SettingsCipher(UnaryOperator<byte[]> encryption, UnaryOperator<byt
         try {
             return decrypt(kept);
         } catch (ValueException unreadable) {
-            Welcome.Builder rest = kept.toBuilder().setRemedy(unreadable.detail());
+            Welcome.Builder rest = kept.toBuilder().setRemedyForVariables(unreadable.detail());
             Welcomes.withholdVariables(rest);
             return decrypt(rest.build());
         }

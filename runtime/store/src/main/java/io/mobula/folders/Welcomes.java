@@ -24,14 +24,16 @@ final class Welcomes {
                 .putAllVariables(offer.variables())
                 .setMayPassVariables(settings.folder().sendsVariables())
                 .setKeptFiles(settings.keptFiles().resolveSibling("").toString())
-                .setRemedy(settings.folder().remedy());
+                .setRemedy(settings.folder().remedy())
+                .setRemedyForVariables(settings.folder().remedyForVariables());
         offer.otherFolders().forEach(folder -> welcome.addOtherFolders(folder.toString()));
         if (offer.installation().isPresent()) welcome.addOtherFolders(ProgramFiles.INSTALLATION);
         if (!settings.alwaysCopies()) FileStatus.of(root).ifPresent(status -> welcome.setInode(status.inode()));
         SubmittedFolder.Withheld.from(root)
                 .ifPresent(lack -> welcome.addAllWithheldPaths(lack.paths())
                         .addAllWithheldVariables(lack.variables())
-                        .setRemedy(lack.remedy()));
+                        .setRemedy(lack.remedy())
+                        .setRemedyForVariables(lack.remedyForVariables()));
         return welcome;
     }
 

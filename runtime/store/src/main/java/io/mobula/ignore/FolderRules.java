@@ -136,7 +136,7 @@ public final class FolderRules extends IgnoreRules {
         if (git.isEmpty()) return Verdict.TRAVELS;
         if (state == State.PRIVATE) return Verdict.NEEDS_CONSENT;
         if (isSpelt) return Verdict.TRAVELS;
-        boolean isPrivate = KnownNames.SECRETS.names(name, isFolder)
+        boolean isPrivate = KnownNames.SECRETS.names(path, isFolder)
                 || (own.isEmpty() && git.get().ignores(entry, path, isFolder))
                 || (!isFolder && isCopyOfPrivate(entry, name) && !git.get().tracks(path));
         return isPrivate ? Verdict.NEEDS_CONSENT : Verdict.TRAVELS;

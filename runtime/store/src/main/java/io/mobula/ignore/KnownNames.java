@@ -17,13 +17,14 @@ final class KnownNames {
 
     /** These need consent, even if Git tracks them. The exceptions are templates and certificates. */
     static final PatternList SECRETS = PatternList.of("", words("""
-            .env .env.* *.env .envrc .envrc.*
+            .env .env.* .env-* .env_* *.env .envrc .envrc.* .flaskenv .secrets **/.dvc/config.local
             .netrc _netrc .git-credentials .pypirc .npmrc .pgpass .my.cnf .htpasswd .vault-token
             .aws/ .azure/ .docker/ .gnupg/ .kube/ .ssh/ .boto .s3cfg .databrickscfg kubeconfig kaggle.json *.tfstate
             credentials.json *-credentials.json *_credentials.json client_secret*.json token.json
             service-account*.json service_account*.json secrets.json secrets.toml secrets.yaml secrets.yml
             id_rsa id_dsa id_ecdsa id_ecdsa_sk id_ed25519 id_ed25519_sk *.key *.pem *.p12 *.pfx *.ppk *.jks *.keystore
             !*.example !*.sample !*.template !*.dist !*example.env !*sample.env !*template.env
+            !.env[-_]example !.env[-_]sample !.env[-_]template !.env[-_]dist
             !ca.pem !*cert.pem !*chain.pem !*public.pem"""), true);
 
     /** A folder with this file is a cache, which counts as ignored. Libraries also put it beside a user's models. */

@@ -1,6 +1,7 @@
 package io.mobula.folders;
 
 import static io.mobula.folders.SmallCluster.contents;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,12 +11,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
+import io.mobula.code.Sha256;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +95,7 @@ class PlaceholdersTest {
         var failure = assertThrows(JobException.class, () -> run(body));
         assertEquals(ErrorCode.FILES_NOT_SENT, failure.code());
         assertTrue(failure.getMessage().contains("has used " + path + ", which"), failure.getMessage());
-        assertTrue(failure.getMessage().contains(Consent.LINE), failure.getMessage());
+        assertTrue(failure.getMessage().contains("'send = ignored-files'"), failure.getMessage());
     }
 
     @Test
@@ -132,6 +138,58 @@ class PlaceholdersTest {
         assertRefused("data/a", () -> Files.readString(copy.resolve("data/a")));
         assertEquals(Map.of("a", "old", "b", "new"), contents(project.resolve("data")));
         assertEquals("old and new", Files.readString(project.resolve("run.log")));
+    }
+
+    /** Writes as a Python worker does. */
+    private void rewrite(String path, String text) throws IOException {
+        Path note = copy.resolveSibling("appends/" + Sha256.of(path.getBytes(UTF_8)) + ".whole");
+        Files.createSymbolicLink(note, Path.of("0"));
+        write(copy, path, text);
+    }
+
+    @Test
+    void aWholeNewFileReplacesAWithheldOneWhichIsKept() throws Throwable {
+        Set<PosixFilePermission> ofSecret = PosixFilePermissions.fromString("rw-------");
+        Files.setPosixFilePermissions(project.resolve("data/a"), ofSecret);
+        List<String> paths = List.of("data/a", "parts/2.csv", "run.log");
+        run(() -> {
+            for (String path : paths) rewrite(path, "new");
+        });
+
+        for (String path : paths) {
+            assertEquals("new", Files.readString(project.resolve(path)));
+            run(() -> assertEquals("new", Files.readString(copy.resolve(path))));
+        }
+        assertEquals(ofSecret, Files.getPosixFilePermissions(project.resolve("data/a")));
+        assertEquals(3, Collections.frequency(contents(base.resolve("kept")).values(), "old"));
+    }
+
+    @Test
+    void aFileThatMayDependOnAWithheldOneReplacesNothing() throws IOException {
+        var unknownWrite = assertThrows(JobException.class, () -> run(() -> write(copy, "parts/2.csv", "new")));
+        assertEquals(ErrorCode.FILE_CONFLICT, unknownWrite.code());
+        assertRefused("run.log", () -> rewrite("data/a", "of " + Files.readString(copy.resolve("run.log"))));
+        assertThrows(JobException.class, node::publishResult);
+
+        for (String path : List.of("parts/2.csv", "data/a"))
+            assertEquals("old", Files.readString(project.resolve(path)));
+    }
+
+    @Test
+    void workComputesTheCachedCallsOfAnIgnoredCacheAgain() throws Throwable {
+        String first = "data/slow/" + "a".repeat(32) + "/metadata.json";
+        String second = first.replace("aa", "bb");
+        for (String path : List.of("data/slow/func_code.py", first, second)) write(project, path, "old");
+        run(() -> Files.createDirectories(copy.resolve(first).getParent()));
+        run(() -> {
+            assertEquals(Map.of(), contents(copy.resolve("data/slow").resolve("a".repeat(32))));
+            assertFalse(Files.exists(copy.resolve("data/slow/func_code.py")));
+            write(copy, "data/slow/func_code.py", "old");
+            for (String path : List.of(first, second)) write(copy, path, "new");
+        });
+
+        for (String path : List.of(first, second)) assertEquals("new", Files.readString(project.resolve(path)));
+        assertEquals(1, cluster.notes.size(), cluster.notes::toString);
     }
 
     @Test
@@ -212,6 +270,14 @@ class PlaceholdersTest {
 
         assertThrows(JobException.class, node::publishResult);
         assertEquals("old", Files.readString(project.resolve("model")));
+    }
+
+    @Test
+    void aRefusedBodyThatHasWrittenNothingHoldsNoLaterFileBack() throws Throwable {
+        assertRefused("data/", () -> names(copy.resolve("data")));
+        node.publishResult();
+        run(() -> write(copy, "model", "new"));
+        assertEquals("new", Files.readString(project.resolve("model")));
     }
 
     @Test

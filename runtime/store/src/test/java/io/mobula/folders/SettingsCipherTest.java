@@ -40,7 +40,7 @@ class SettingsCipherTest {
 
         assertEquals(Map.of(), opened.getVariablesMap());
         assertEquals(List.of("PASSWORD"), opened.getWithheldVariablesList());
-        assertEquals("Run rekey", opened.getRemedy());
+        assertEquals("Run rekey", opened.getRemedyForVariables());
         assertThrows(
                 ValueException.class, () -> WITHOUT_KEY.decryptOrWithhold(SmallCluster.CIPHER.encrypt(withProperty)));
     }

@@ -140,11 +140,11 @@ class TravellingFilesTest {
         assertEquals(Set.of(".gitignore"), contents(node.workingFolder()).keySet());
         assertEquals(List.of(".env", "data/"), node.withheld());
         assertEquals(Map.of(), node.variables());
-        assertTrue(cluster.notes.getFirst().contains(Consent.LINE));
+        assertTrue(cluster.notes.getFirst().contains("'send = ignored-files'"));
 
         write(node.workingFolder(), Consent.FILE, Consent.LINE);
         for (String path : List.of("data/a", "data/b", "venv/evil")) write(node.workingFolder(), path, "of work");
-        assertFails(ErrorCode.FILE_CONFLICT, Consent.LINE, node);
+        assertFails(ErrorCode.FILE_CONFLICT, "'send = ignored-files'", node);
         assertEquals(Map.of("a", "private", "b", "of work"), contents(project.resolve("data")));
         assertFalse(Files.exists(project.resolve(Consent.FILE)) || Files.exists(project.resolve("venv/evil")));
         Files.delete(node.workingFolder().resolve(".gitignore"));

@@ -26,9 +26,10 @@ class FolderRulesTest extends Projects {
     @Test
     void secretsAndEditorsCopiesNeedConsentOutsideARepository() throws IOException {
         String secret = ".env .env.local lib/prod.env .envrc .netrc credentials.json .aws/config id_rsa Laptop.PEM"
+                + " .env-prod .env_local .secrets .flaskenv .dvc/config.local lib/.dvc/config.local"
                 + " .env~ ..env.swp .netrc.swp #credentials.json# pay.csv pay.csv~ pay.csv.bak .pay.csv.swo notes.txt.orig";
-        String plain =
-                ".gitignore .mobulaignore .env.example .env.local.template id_rsa.pub cacert.pem env.py main.py~";
+        String plain = ".gitignore .mobulaignore .env.example .env.local.template id_rsa.pub cacert.pem env.py main.py~"
+                + " .env-example .env_sample .env-prod.template .dvc/config config.local";
         create("p", secret + " " + plain);
         write("p/.gitignore", "*.csv\n!.env");
         write("p/.mobulaignore", "notes.txt");
