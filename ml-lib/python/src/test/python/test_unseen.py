@@ -1,6 +1,5 @@
 """Code in a node's copy that meets a withheld path. An audit hook stays, so each case has its own process."""
 
-import hashlib
 import os
 import subprocess
 import sys
@@ -8,6 +7,7 @@ import sys
 import pytest
 
 from mobula._values.moved_paths import _PLACEHOLDER_SECONDS
+from mobula._worker.appends import name_for
 
 START = """
 import os, sys
@@ -100,7 +100,7 @@ def test_only_a_write_that_does_not_depend_on_the_withheld_file_may_replace_it(r
         "os.makedirs('out/a/0'); open('out/a/0/score', 'w').close()"
     )
     assert ended.stderr == ""
-    whole = {hashlib.sha256(path).hexdigest() + ".whole" for path in (b"a.csv", b"out/copied", b"out/renamed")}
+    whole = {name_for(path) + ".whole" for path in ("a.csv", "out/copied", "out/renamed")}
     assert set(os.listdir(tmp_path / "appends")) == whole
 
 
@@ -119,4 +119,4 @@ def test_a_worker_notes_the_size_at_which_it_has_begun_to_append(tmp_path):
     variables = os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}
     subprocess.run([sys.executable, "-c", script], cwd=tmp_path / "files", env=variables, check=True)
     notes = {note.name: os.readlink(note) for note in (tmp_path / "appends").iterdir()}
-    assert notes == {hashlib.sha256(b"lines").hexdigest(): "0", hashlib.sha256(b"table").hexdigest(): "3"}
+    assert notes == {name_for("lines"): "0", name_for("table"): "3"}

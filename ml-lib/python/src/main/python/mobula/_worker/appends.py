@@ -8,6 +8,7 @@ import contextlib
 import hashlib
 import os
 import sys
+import uuid
 from typing import Any
 
 
@@ -41,4 +42,9 @@ def note_rewritten(top: str, path: str, is_rewritten: bool) -> None:
 
 
 def _note_of(top: str, path: str) -> str:
-    return f"{top}../appends/{hashlib.sha256(os.fsencode(path[len(top) :])).hexdigest()}"
+    return f"{top}../appends/{name_for(path[len(top) :])}"
+
+
+def name_for(relative: str) -> str:
+    """Equal to Java's `UUID.nameUUIDFromBytes`."""
+    return str(uuid.UUID(bytes=hashlib.md5(os.fsencode(relative), usedforsecurity=False).digest(), version=3))

@@ -7,10 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.OptionalLong;
+import java.util.UUID;
 
 /**
  * Says how work has opened the files of a copy, which the kernel forgets when a file is closed. Each note is a link that
@@ -70,11 +68,6 @@ public record WriteNotes(Path copy) {
     }
 
     private Path noteOf(String path, String ending) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(path.getBytes(UTF_8));
-            return folder().resolve(HexFormat.of().formatHex(hash) + ending);
-        } catch (NoSuchAlgorithmException inEveryJdk) {
-            throw new AssertionError(inEveryJdk);
-        }
+        return folder().resolve(UUID.nameUUIDFromBytes(path.getBytes(UTF_8)) + ending);
     }
 }

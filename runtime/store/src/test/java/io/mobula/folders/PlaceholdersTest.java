@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
-import io.mobula.code.Sha256;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -142,7 +142,7 @@ class PlaceholdersTest {
 
     /** Writes as a Python worker does. */
     private void rewrite(String path, String text) throws IOException {
-        Path note = copy.resolveSibling("appends/" + Sha256.of(path.getBytes(UTF_8)) + ".whole");
+        Path note = copy.resolveSibling("appends/" + UUID.nameUUIDFromBytes(path.getBytes(UTF_8)) + ".whole");
         Files.createSymbolicLink(note, Path.of("0"));
         write(copy, path, text);
     }

@@ -15,7 +15,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.JobException;
-import io.mobula.code.Sha256;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -33,6 +32,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -270,7 +270,10 @@ class ReturnedFilesTest {
         for (FileClient node : List.of(cluster.node(1), cluster.node(2))) {
             Path copy = node.workingFolder();
             Files.createSymbolicLink(
-                    copy.resolveSibling("appends").resolve(Sha256.of("noted".getBytes(UTF_8))), Path.of("0"));
+                    copy.resolveSibling("appends")
+                            .resolve(UUID.nameUUIDFromBytes("noted".getBytes(UTF_8))
+                                    .toString()),
+                    Path.of("0"));
             for (String name : List.of("noted", "written")) write(copy, name, "row\n");
             node.publishResult();
         }
