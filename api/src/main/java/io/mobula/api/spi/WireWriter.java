@@ -9,6 +9,9 @@ public final class WireWriter {
     private byte[] buffer = new byte[128];
     private int size;
 
+    /** Begins without bytes. */
+    public WireWriter() {}
+
     public void tag(int field, int wireType) {
         varint((long) field << WireType.BITS | wireType);
     }
