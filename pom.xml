@@ -597,7 +597,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- Puts every module's jar into dist/lib for the launcher. The runtime copies its libraries there too. -->
+      <!-- Puts every module's jar into dist/lib for the launcher. The module of nodes copies its libraries there too. -->
       <id>dist</id>
       <properties>
         <dist.lib>${maven.multiModuleProjectDirectory}/dist/lib</dist.lib>

@@ -18,8 +18,10 @@
     <module>sim</module>
     <module>wire</module>
     <module>store</module>
+    <module>control-client</module>
     <module>control</module>
     <module>session</module>
+    <module>driver</module>
     <module>cli</module>
     <module>cluster</module>
     <module>kryo</module>
@@ -41,7 +43,7 @@
             <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
             <importPaths>
               <importPath>${project.basedir}/../wire/src/main/protobuf</importPath>
-              <importPath>${project.basedir}/../control/src/main/protobuf</importPath>
+              <importPath>${project.basedir}/../control-client/src/main/protobuf</importPath>
             </importPaths>
           </configuration>
           <executions>

@@ -134,7 +134,7 @@
         <artifactId>mobula-python</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- The parts of mobula-runtime. -->
+      <!-- The parts of mobula-runtime, of nodes and of the commands. -->
       <dependency>
         <groupId>io.mobula</groupId>
         <artifactId>mobula-cluster-config</artifactId>
@@ -172,6 +172,11 @@
       </dependency>
       <dependency>
         <groupId>io.mobula</groupId>
+        <artifactId>mobula-control-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
         <artifactId>mobula-control</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -183,6 +188,11 @@
       <dependency>
         <groupId>io.mobula</groupId>
         <artifactId>mobula-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.mobula</groupId>
+        <artifactId>mobula-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -19,7 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-runtime</artifactId>
+      <artifactId>mobula-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>

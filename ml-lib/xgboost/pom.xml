@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-runtime</artifactId>
+      <artifactId>mobula-cluster</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -17,11 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-cluster-config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.mobula</groupId>
-      <artifactId>mobula-wire</artifactId>
+      <artifactId>mobula-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -40,11 +36,6 @@
       <artifactId>mobula-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

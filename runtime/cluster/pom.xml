@@ -6,12 +6,11 @@
     <artifactId>mobula-runtime-modules</artifactId>
     <version>${revision}</version>
   </parent>
-  <artifactId>mobula-runtime</artifactId>
-  <name>Mobula runtime</name>
-  <description>Runs programs, embedded or on a cluster: the one artifact that they name beside the API.</description>
+  <artifactId>mobula-cluster</artifactId>
+  <name>Mobula cluster</name>
+  <description>Assembles nodes and their executors, and connects the commands to a cluster.</description>
 
   <properties>
-    <maven.javadoc.skip>false</maven.javadoc.skip>
     <test-jar.phase>package</test-jar.phase>
   </properties>
 
@@ -26,15 +25,11 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-session</artifactId>
+      <artifactId>mobula-runtime</artifactId>
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
       <artifactId>mobula-cli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
@@ -50,16 +45,6 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <!-- Programs compile against the API, and need this module only at run time. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <sourceFileIncludes>
-            <sourceFileInclude>io/mobula/boot/*.java</sourceFileInclude>
-          </sourceFileIncludes>
-        </configuration>
       </plugin>
     </plugins>
   </build>

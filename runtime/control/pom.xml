@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-store</artifactId>
+      <artifactId>mobula-control-client</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -57,13 +57,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-runtime</artifactId>
+      <artifactId>mobula-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -47,7 +47,7 @@
     </dependency>
     <dependency>
       <groupId>io.mobula</groupId>
-      <artifactId>mobula-runtime</artifactId>
+      <artifactId>mobula-cluster</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

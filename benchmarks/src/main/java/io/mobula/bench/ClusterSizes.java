@@ -2,8 +2,8 @@ package io.mobula.bench;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

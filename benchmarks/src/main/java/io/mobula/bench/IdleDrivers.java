@@ -2,7 +2,7 @@ package io.mobula.bench;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.mobula.bench;
 
 import io.mobula.api.Mobula;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.serve.Serve;
 import java.io.IOException;
 import java.time.Duration;

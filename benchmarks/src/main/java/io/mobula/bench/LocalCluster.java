@@ -2,8 +2,8 @@ package io.mobula.bench;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.config.ApiConfig;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package io.mobula.bench;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

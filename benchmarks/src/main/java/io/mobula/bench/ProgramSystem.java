@@ -15,7 +15,7 @@ import static io.mobula.bench.WholeProgram.TASKS_IN_TURN;
 
 import io.mobula.bench.Results.Role;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.mobula.bench;
 
 import io.mobula.bench.chaos.ResourceUse;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;

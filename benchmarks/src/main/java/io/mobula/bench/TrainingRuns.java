@@ -4,7 +4,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.Retry;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.resource.Strategy;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.train.Progress;
 import io.mobula.train.Report;
 import io.mobula.train.Trainer;

@@ -28,6 +28,7 @@ public final class Stacks {
             "io.mobula.node.",
             "io.mobula.output.",
             "io.mobula.process.",
+            "io.mobula.services.",
             "io.mobula.session.",
             "io.mobula.store.",
             "io.mobula.submit.",

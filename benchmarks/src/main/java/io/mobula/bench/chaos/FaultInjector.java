@@ -2,7 +2,7 @@ package io.mobula.bench.chaos;
 
 import io.mobula.bench.LocalCluster;
 import io.mobula.bench.Signals;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.mobula.bench.chaos;
 
 import io.mobula.bench.LocalCluster;
-import io.mobula.boot.ActorsService;
-import io.mobula.boot.StatusService;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterStatus;
+import io.mobula.services.ActorsService;
+import io.mobula.services.StatusService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

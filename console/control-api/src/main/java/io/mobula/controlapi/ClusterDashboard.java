@@ -1,9 +1,9 @@
 package io.mobula.controlapi;
 
-import io.mobula.boot.ApiAddresses;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.Target;
 import io.mobula.controlapi.operation.ApiJson;
+import io.mobula.services.ApiAddresses;
+import io.mobula.system.CommandFailed;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.Credentials;
 import java.io.IOException;

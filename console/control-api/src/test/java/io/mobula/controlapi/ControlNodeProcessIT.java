@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.mobula.api.error.ConnectionException;
-import io.mobula.boot.WatchService;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.JvmCommand;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.job.Target;
 import io.mobula.controlapi.operation.ApiJson;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.report.CommandChange;
+import io.mobula.services.WatchService;
 import io.mobula.tls.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cluster.TestCluster;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.serve.Serve;
 import io.mobula.workflow.Command;
 import io.mobula.workflow.Run;

@@ -4,12 +4,12 @@ import static io.mobula.mixed.Workload.LIMIT;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
-import io.mobula.boot.ControlService;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.Target;
 import io.mobula.cluster.TestCluster;
 import io.mobula.cluster.Until;
+import io.mobula.services.ControlService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

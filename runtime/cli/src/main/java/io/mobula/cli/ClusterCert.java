@@ -3,7 +3,7 @@ package io.mobula.cli;
 import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.CommandFailed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

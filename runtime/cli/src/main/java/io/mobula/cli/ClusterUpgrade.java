@@ -6,7 +6,7 @@ import io.mobula.cli.cluster.LocalUpgrade;
 import io.mobula.cli.cluster.UpgradeRequest;
 import io.mobula.cli.control.TimeOption;
 import io.mobula.cli.hosts.HostsUpgrade;
-import io.mobula.cli.hosts.Inventory;
+import io.mobula.discovery.Inventory;
 import io.mobula.release.ThisRelease;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.mobula.cli;
 
 import io.mobula.api.spi.PrintableText;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.JobList;
 import io.mobula.report.Job;
+import io.mobula.system.CommandFailed;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;

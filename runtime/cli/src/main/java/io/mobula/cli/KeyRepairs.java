@@ -5,7 +5,7 @@ import io.mobula.api.spi.KeyAdmin.Activity;
 import io.mobula.api.spi.KeyAdmin.Name;
 import io.mobula.api.spi.KeyAdmin.Selection;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.CommandFailed;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;

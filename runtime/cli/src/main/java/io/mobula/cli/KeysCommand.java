@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.mobula.api.spi.KeyAdmin;
 import io.mobula.api.spi.KeyAdmin.Name;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.CommandFailed;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

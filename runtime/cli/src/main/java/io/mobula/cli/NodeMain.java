@@ -1,8 +1,8 @@
 package io.mobula.cli;
 
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.UpRequest.Lifetime;
 import io.mobula.cli.text.Console;
+import io.mobula.system.CommandFailed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.mobula.cli;
 
-import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.FileErrors;
 import io.mobula.output.OutputLog;
+import io.mobula.system.CommandFailed;
+import io.mobula.system.FileErrors;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

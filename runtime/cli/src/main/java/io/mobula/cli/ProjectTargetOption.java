@@ -1,7 +1,7 @@
 package io.mobula.cli;
 
 import io.mobula.api.spi.ProjectName;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.CommandFailed;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;

@@ -3,7 +3,7 @@ package io.mobula.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.SecretStore;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.CommandFailed;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,12 @@
 package io.mobula.cli;
 
 import io.mobula.api.spi.CommandProvider;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.control.ControlSource;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.ExplainSource;
 import io.mobula.cli.job.JobService;
 import io.mobula.cli.watch.WatchSource;
+import io.mobula.system.CommandFailed;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.mobula.cli;
 
-import io.mobula.cli.hosts.Inventory;
 import io.mobula.cli.job.Target;
+import io.mobula.discovery.Inventory;
 import io.mobula.report.ClusterStatus;
 import java.util.Optional;
 import picocli.CommandLine.Command;

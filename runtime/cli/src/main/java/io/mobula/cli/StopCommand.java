@@ -1,11 +1,11 @@
 package io.mobula.cli;
 
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.JobChoice;
 import io.mobula.cli.job.JobService;
 import io.mobula.cli.job.JobsReport;
 import io.mobula.cli.job.Target;
 import io.mobula.report.Job;
+import io.mobula.system.CommandFailed;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,11 +1,11 @@
 package io.mobula.cli;
 
-import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.FileErrors;
 import io.mobula.cli.watch.TraceFile;
 import io.mobula.cli.watch.WatchSource.NodeSpans;
 import io.mobula.cli.watch.WatchSource.Trace;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
+import io.mobula.system.FileErrors;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -2,7 +2,7 @@ package io.mobula.node;
 
 import io.mobula.attach.message.LoanNotifier;
 import io.mobula.attach.server.Attached;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;

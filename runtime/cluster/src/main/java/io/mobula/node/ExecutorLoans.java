@@ -1,7 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.attach.message.LoanNotifier;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.directory.DirectoryRequest.BundleReserved;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.ResourceLender;
@@ -10,7 +10,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.process.LocalProcess;
 import io.mobula.process.NodeLender;
 import io.mobula.project.ShareKeeper;
-import io.mobula.project.UsageReporter;
+import io.mobula.project.usage.UsageReporter;
 import io.mobula.system.Threads;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.mobula.node;
 import io.mobula.api.Isolation;
 import io.mobula.attach.client.ExecutorControl;
 import io.mobula.attach.message.ExecutorRegistration;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;

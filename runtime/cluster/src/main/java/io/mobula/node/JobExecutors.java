@@ -12,7 +12,7 @@ import io.mobula.attach.message.LoanNotifier;
 import io.mobula.attach.server.Attached;
 import io.mobula.call.Address;
 import io.mobula.config.MobulaConfig;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ExecutorLabels;

@@ -2,10 +2,11 @@ package io.mobula.node;
 
 import com.google.protobuf.ByteString;
 import io.mobula.code.BlobFetcher;
-import io.mobula.control.JobSpec;
+import io.mobula.control.client.JobSpec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.host.CapacityMode;
 import io.mobula.core.id.ProcessId;
+import io.mobula.executor.ExecutorFiles;
 import io.mobula.folders.FileCache;
 import io.mobula.folders.FileClient;
 import io.mobula.folders.FileFailures;

@@ -1,5 +1,6 @@
 package io.mobula.node;
 
+import io.mobula.machine.MachineMemory;
 import io.mobula.submit.DriverMain;
 import io.mobula.submit.ShellMain;
 import io.mobula.submit.SubmittedJobs;

@@ -1,6 +1,6 @@
 package io.mobula.node;
 
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.Operation;
 import io.mobula.core.control.OperationAnswer;
 import io.mobula.journal.JournalExports;

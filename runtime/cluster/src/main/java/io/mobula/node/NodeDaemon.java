@@ -8,7 +8,7 @@ import io.mobula.attach.client.PrintedSenders;
 import io.mobula.call.BoundSockets;
 import io.mobula.code.CodeStore;
 import io.mobula.config.MobulaConfig;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.Draining;

@@ -5,7 +5,7 @@ import io.mobula.code.CodeStore;
 import io.mobula.code.Sha256;
 import io.mobula.config.DurableConfig;
 import io.mobula.config.MobulaConfig;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ValueQuestion;
 import io.mobula.core.message.DurableValue;
 import io.mobula.durable.NodeValues;

@@ -19,7 +19,7 @@ import io.mobula.session.host.Sessions;
 import io.mobula.session.setup.NodeSessions;
 import io.mobula.session.stored.StoreWatch;
 import io.mobula.session.stored.StoredValues;
-import io.mobula.submit.SubmitAnswer;
+import io.mobula.submit.message.SubmitAnswer;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import io.mobula.tls.Credentials;

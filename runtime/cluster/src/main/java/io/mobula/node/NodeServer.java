@@ -21,7 +21,7 @@ import io.mobula.call.Listener;
 import io.mobula.call.ProjectTokens;
 import io.mobula.call.Purpose;
 import io.mobula.call.TlsAnswering;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.durable.CopyRules;
 import io.mobula.core.id.ProcessId;

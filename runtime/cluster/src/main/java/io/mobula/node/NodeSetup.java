@@ -18,6 +18,7 @@ import io.mobula.core.control.NodeDescription;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.credential.JobToken;
+import io.mobula.machine.HostIdentity;
 import io.mobula.tls.Credentials;
 import java.time.Instant;
 import java.util.Optional;

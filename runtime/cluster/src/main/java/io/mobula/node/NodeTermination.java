@@ -1,6 +1,6 @@
 package io.mobula.node;
 
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.DrainRules;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Operation;

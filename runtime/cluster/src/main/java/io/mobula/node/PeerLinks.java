@@ -15,7 +15,7 @@ import io.mobula.call.SessionLimits;
 import io.mobula.call.TlsDialing;
 import io.mobula.code.CodeStore;
 import io.mobula.config.CallConfig;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.place.BrokenPair;

@@ -2,6 +2,7 @@ package io.mobula.node;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.mobula.core.id.ProcessId;
+import io.mobula.machine.MachineMemory;
 import io.mobula.report.MachineUse;
 import io.mobula.report.ProcessUse;
 import io.mobula.watch.NodeWatch;

@@ -1,6 +1,6 @@
 package io.mobula.node;
 
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.host.CapacityMode;

@@ -6,7 +6,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.code.CodeStore;
 import io.mobula.code.JobLoaders;
 import io.mobula.config.MobulaConfig;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.process.ProcessCore;
 import io.mobula.durable.NodeValues;

@@ -4,7 +4,7 @@ import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Projects;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.id.ProcessId;
 import io.mobula.system.LazyLogger;

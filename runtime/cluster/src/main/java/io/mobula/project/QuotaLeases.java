@@ -3,7 +3,7 @@ package io.mobula.project;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Transaction;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.message.Demand;
 import io.mobula.core.share.Compute;
 import io.mobula.core.share.NodeShares;

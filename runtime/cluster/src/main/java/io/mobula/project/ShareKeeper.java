@@ -2,8 +2,8 @@ package io.mobula.project;
 
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.control.ControlClient;
-import io.mobula.control.JobSpec;
+import io.mobula.control.client.ControlClient;
+import io.mobula.control.client.JobSpec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
@@ -12,6 +12,7 @@ import io.mobula.core.share.Compute;
 import io.mobula.core.share.NodeShares;
 import io.mobula.core.share.QuotaLease;
 import io.mobula.core.share.UsageReport;
+import io.mobula.project.usage.UsageReporter;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
  * <p>Thread safety: any thread.
  */
 public final class ShareKeeper implements AutoCloseable {
-    static final Duration ROUND = Duration.ofMillis(50);
+    static final Duration ROUND = UsageReporter.INTERVAL;
 
     private static final Allowances NOTHING = new Allowances(0, Map.of());
     private static final Logger LOG = LazyLogger.of(ShareKeeper.class);

@@ -6,6 +6,7 @@ import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.config.CompilerFlags;
 import io.mobula.launch.LaunchPath;
 import io.mobula.launch.Overlap;
+import io.mobula.submit.message.Submission;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.mobula.api.spi.Account;
 import io.mobula.api.spi.SecretMask;
 import io.mobula.credential.JobToken;
 import io.mobula.credential.TokenFilter;
+import io.mobula.submit.message.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

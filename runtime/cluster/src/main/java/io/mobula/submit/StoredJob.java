@@ -2,6 +2,8 @@ package io.mobula.submit;
 
 import io.mobula.api.spi.ProjectName;
 import io.mobula.report.Job;
+import io.mobula.submit.message.Submission;
+import io.mobula.submit.message.SubmitAnswer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,10 @@
 package io.mobula.control;
 
+import io.mobula.control.client.BaseControlClient;
+import io.mobula.control.client.ControlClient;
+import io.mobula.control.client.EventFeed;
+import io.mobula.control.client.JobSpec;
+import io.mobula.control.client.ListedJob;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
@@ -100,7 +105,7 @@ public final class InMemoryControl extends BaseControlClient {
     @Override
     public synchronized CompletionStage<JobSpec> job(ProcessId driver) {
         Optional<Job> job = state.job(driver);
-        if (job.isEmpty()) return CompletableFuture.failedFuture(ClusterControl.noSuchJob(driver));
+        if (job.isEmpty()) return CompletableFuture.failedFuture(ControlClient.noSuchJob(driver));
         return CompletableFuture.completedFuture(JobSpec.of(job.get()));
     }
 
@@ -118,7 +123,7 @@ public final class InMemoryControl extends BaseControlClient {
         return apply(new ControlEntry.ExecutorJoined(UUID.randomUUID(), executor.job(), executor.host()))
                 .process()
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> CompletableFuture.failedFuture(ClusterControl.noSuchJob(executor.job())));
+                .orElseGet(() -> CompletableFuture.failedFuture(ControlClient.noSuchJob(executor.job())));
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.mobula.code.Manifest;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.control.InMemoryControl;
-import io.mobula.control.JobSpec;
+import io.mobula.control.client.JobSpec;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ExecutorLabels;
 import io.mobula.core.control.NodeDescription;

@@ -3,6 +3,7 @@ package io.mobula.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.mobula.machine.MachineMemory;
 import io.mobula.node.MemoryGuard.Candidate;
 import io.mobula.node.MemoryGuard.Kind;
 import java.io.IOException;

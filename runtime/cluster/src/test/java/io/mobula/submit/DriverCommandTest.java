@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
+import io.mobula.submit.message.Submission;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

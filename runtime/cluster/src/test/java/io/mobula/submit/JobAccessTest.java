@@ -10,6 +10,7 @@ import io.mobula.call.Token;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.credential.JobToken;
+import io.mobula.submit.message.Submission;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

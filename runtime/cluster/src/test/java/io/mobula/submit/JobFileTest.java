@@ -10,6 +10,7 @@ import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.report.Job;
 import io.mobula.submit.JobState.Driver;
+import io.mobula.submit.message.Submission;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

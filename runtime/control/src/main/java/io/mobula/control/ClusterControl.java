@@ -2,9 +2,14 @@ package io.mobula.control;
 
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.control.client.BaseControlClient;
+import io.mobula.control.client.ControlClient;
+import io.mobula.control.client.EventFeed;
+import io.mobula.control.client.FollowRequests;
+import io.mobula.control.client.JobSpec;
+import io.mobula.control.client.ListedJob;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent;
@@ -126,7 +131,7 @@ final class ClusterControl extends BaseControlClient {
                 if (!feed.isDead(driver)) jobs.put(driver, spec);
                 yield spec;
             }
-            case ToAgent.Answer.NoSuchJob _ -> throw noSuchJob(driver);
+            case ToAgent.Answer.NoSuchJob _ -> throw ControlClient.noSuchJob(driver);
             case ToAgent.Answer _ -> throw unexpected(answer);
         });
     }
@@ -207,12 +212,6 @@ final class ClusterControl extends BaseControlClient {
         return new ConnectionException(ErrorCode.CONTROL_UNAVAILABLE, message, cause);
     }
 
-    static SessionException noSuchJob(ProcessId driver) {
-        String message = "The job of " + driver
-                + " cannot be found: the driver has ended, or was never in this cluster. Start the driver again.";
-        return new SessionException(ErrorCode.SESSION_CLOSED, message, null);
-    }
-
     private <A extends ToAgent.Answer> CompletableFuture<A> ask(ToLeader.Ask ask, Duration limit, Class<A> expected) {
         return ask(ask, limit).thenApply(answer -> {
             if (!expected.isInstance(answer)) throw unexpected(answer);
@@ -244,7 +243,7 @@ final class ClusterControl extends BaseControlClient {
     public CompletionStage<ProcessId> startExecutor(ClusterView.Executor executor) {
         return ask(new ToLeader.Ask.StartExecutor(executor), requestLimit).thenApply(answer -> {
             if (answer instanceof ToAgent.Answer.Started started) return started.process();
-            throw noSuchJob(executor.job());
+            throw ControlClient.noSuchJob(executor.job());
         });
     }
 

@@ -6,6 +6,8 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.control.client.ControlClient;
+import io.mobula.control.client.EventFeed;
 import io.mobula.control.log.ControlLog;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.ProtocolMark;

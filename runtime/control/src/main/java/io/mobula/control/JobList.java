@@ -1,5 +1,6 @@
 package io.mobula.control;
 
+import io.mobula.control.client.ListedJob;
 import io.mobula.core.control.ControlState;
 import io.mobula.core.control.Job;
 import io.mobula.core.id.ProcessId;

@@ -1,6 +1,7 @@
 package io.mobula.control;
 
 import io.mobula.api.error.ErrorCode;
+import io.mobula.control.client.ListedJob;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.JobChange;
 import io.mobula.core.control.OperationAnswer;

@@ -1,5 +1,5 @@
 /**
- * Cluster membership: joining and leaving, heartbeats, the leader of the control log, and the {@link io.mobula.control.ControlClient} that other packages use.
+ * Cluster membership: joining and leaving, heartbeats, the leader of the control log, and the {@link io.mobula.control.client.ControlClient} that other packages use.
  *
  * <p>A node in a cluster starts with {@link io.mobula.control.ControlPlane#start}.
  *
@@ -7,7 +7,7 @@
  * <i>Deaths settle</i> when every living process has handled them (REF-8).
  *
  * <p>May depend on {@code core.*}, {@code control.codec}, {@code control.log}, {@code code.Manifest}, {@code api.error}, Pekko. Concurrency: {@link io.mobula.control.ControlLeader},
- * {@link io.mobula.control.ReplicaAgent} and {@link io.mobula.control.NodeAgent} are actors; {@link io.mobula.control.EventFeed} calls all listeners on one thread.
+ * {@link io.mobula.control.ReplicaAgent} and {@link io.mobula.control.NodeAgent} are actors; {@link io.mobula.control.client.EventFeed} calls all listeners on one thread.
  *
  * <p>Invariants:
  *

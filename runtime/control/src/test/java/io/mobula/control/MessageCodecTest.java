@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.error.ErrorCode;
+import io.mobula.control.client.ListedJob;
 import io.mobula.control.proto.ToLeaderProto;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;

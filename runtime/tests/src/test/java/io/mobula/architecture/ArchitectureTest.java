@@ -203,19 +203,24 @@ class ArchitectureTest {
                 new Wall("trace", List.of("core", "session")),
                 new Wall("session", List.of("link", "call")),
                 new Wall("link", List.of("session")),
-                new Wall("cli", List.of("core", "call", "wire", "code")),
-                new Wall("apirelay", List.of("core", "control", "attach", "node", "boot")),
-                new Wall("launch", List.of("core", "session", "cli", "submit", "attach", "node", "boot")),
-                new Wall("warmjvm", List.of("core", "session", "submit", "attach", "node", "boot")),
+                new Wall(
+                        "cli",
+                        List.of(
+                                "core", "call", "wire", "code", "store", "control", "session", "attach", "driver",
+                                "boot")),
+                new Wall("discovery", List.of("core", "session", "attach", "driver", "boot")),
+                new Wall("apirelay", List.of("core", "control", "attach", "node", "boot", "services")),
+                new Wall("launch", List.of("core", "session", "cli", "submit", "attach", "node", "boot", "services")),
+                new Wall("warmjvm", List.of("core", "session", "submit", "attach", "node", "boot", "services")),
                 new Wall("submit", List.of("attach", "control")),
-                new Wall("attach", List.of("driver", "node", "boot")),
+                new Wall("attach", List.of("driver", "node", "boot", "services")),
                 new Wall("attach.message", List.of("attach.client", "attach.server")),
                 new Wall("attach.client", List.of("attach.server")),
                 new Wall("attach.server", List.of("attach.client")),
-                new Wall("watch", List.of("session", "attach", "driver", "node", "control", "boot")),
-                new Wall("warmup", List.of("control", "driver", "node", "boot")),
-                new Wall("driver", List.of("node", "boot")),
-                new Wall("node", List.of("boot", "cli")));
+                new Wall("watch", List.of("session", "attach", "driver", "node", "control", "boot", "services")),
+                new Wall("warmup", List.of("control", "driver", "node", "boot", "services")),
+                new Wall("driver", List.of("node", "boot", "services")),
+                new Wall("node", List.of("boot", "services", "cli")));
     }
 
     /** The libraries cannot import it either: they do not compile against any module of the runtime. */
@@ -327,6 +332,8 @@ class ArchitectureTest {
                 .and(not(resideInAnyPackage(
                         "io.mobula.cli..",
                         "io.mobula.boot..",
+                        "io.mobula.discovery..",
+                        "io.mobula.services..",
                         "io.mobula.sim..",
                         "io.mobula.tune..",
                         "io.mobula.train..",

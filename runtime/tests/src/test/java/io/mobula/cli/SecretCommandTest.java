@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
+import io.mobula.system.CommandFailed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
-import io.mobula.boot.ControlService;
 import io.mobula.cli.control.ControlReport;
 import io.mobula.cli.job.Target;
+import io.mobula.services.ControlService;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;

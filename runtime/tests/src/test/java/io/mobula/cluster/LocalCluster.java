@@ -2,14 +2,14 @@ package io.mobula.cluster;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.boot.StatusService;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.SupervisorState;
 import io.mobula.cli.job.Target;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.report.ClusterStatus;
+import io.mobula.services.StatusService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package io.mobula.cluster;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.boot.StatusService;
 import io.mobula.call.TestPorts;
 import io.mobula.cli.job.Target;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
 import io.mobula.node.NodeDaemon;
 import io.mobula.report.ClusterStatus;
+import io.mobula.services.StatusService;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.mobula.boot.JobsService;
 import io.mobula.cli.job.Target;
 import io.mobula.report.Job;
+import io.mobula.services.JobsService;
 import io.mobula.submit.Jars;
 import java.io.IOException;
 import java.nio.file.FileSystems;

@@ -2,6 +2,7 @@ package io.mobula.control;
 
 import io.mobula.call.TestPorts;
 import io.mobula.code.Manifest;
+import io.mobula.control.client.JobSpec;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.ClusterView;

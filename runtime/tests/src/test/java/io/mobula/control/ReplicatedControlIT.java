@@ -11,6 +11,7 @@ import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.call.TestPorts;
 import io.mobula.code.Manifest;
+import io.mobula.control.client.JobSpec;
 import io.mobula.control.log.LogSettings;
 import io.mobula.control.log.StorageFolder;
 import io.mobula.core.control.ControlEvent;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
-import io.mobula.boot.ExplainService;
-import io.mobula.boot.StatusService;
 import io.mobula.cli.Main;
 import io.mobula.cli.Services;
 import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterStatus;
+import io.mobula.services.ExplainService;
+import io.mobula.services.StatusService;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ enum JarKind {
     WITH_OTHERS;
 
     /** The number in the file's name must change with the rules in {@link #read}, because all releases share the folder. */
-    private static final FileFacts KNOWN = FileFacts.ofThisUser("jar-kinds-2", JarKind::isName);
+    private static final FileFacts KNOWN = FileFacts.ofThisUser("jar-kinds-3", JarKind::isName);
 
     static JarKind of(Path jar) {
         try {

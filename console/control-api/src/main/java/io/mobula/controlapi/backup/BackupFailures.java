@@ -1,7 +1,7 @@
 package io.mobula.controlapi.backup;
 
-import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.text.FileErrors;
+import io.mobula.system.CommandFailed;
+import io.mobula.system.FileErrors;
 import java.io.IOException;
 
 /** Describes failures of backups. */

@@ -2,8 +2,8 @@ package io.mobula.controlapi.backup;
 
 import io.mobula.backup.BackupArchive;
 import io.mobula.cli.cluster.ClusterArchive;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.files.Location;
+import io.mobula.system.CommandFailed;
 import io.mobula.trigger.files.S3Access;
 import io.mobula.trigger.files.S3Listing;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.JvmCommand;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.serve.Serve;
 import io.mobula.system.FileTrees;
 import io.mobula.workflow.Run;

@@ -1,6 +1,6 @@
 package io.mobula.cli.certificate;
 
-import io.mobula.cli.text.FileErrors;
+import io.mobula.system.FileErrors;
 import io.mobula.tls.BadCertificateException;
 import io.mobula.tls.NodeCertificate;
 import io.mobula.tls.Pem;

@@ -2,9 +2,13 @@ package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.SearchPath;
-import io.mobula.cli.cluster.SupervisorState.Phase;
 import io.mobula.cli.text.Console;
-import io.mobula.cli.text.FileErrors;
+import io.mobula.discovery.ClusterFiles;
+import io.mobula.discovery.SupervisorLock;
+import io.mobula.discovery.SupervisorState;
+import io.mobula.discovery.SupervisorState.Phase;
+import io.mobula.system.CommandFailed;
+import io.mobula.system.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +31,7 @@ public final class BackgroundUp {
     public static void start(
             ClusterFolder folder, String mainClass, List<String> arguments, StoredWorkWait stored, Console console)
             throws InterruptedException {
-        if (SupervisorLock.isHeld(folder)) throw ClusterRun.alreadyRuns(folder);
+        if (SupervisorLock.isHeld(folder)) throw SupervisorLock.alreadyRuns(folder);
         SupervisorState.delete(
                 folder); // A killed supervisor leaves its state file, which would look like that of the new one.
         Process supervisor = launch(folder, mainClass, arguments);
@@ -65,7 +69,7 @@ public final class BackgroundUp {
         var command = new ArrayList<>(newSession("/usr/bin:/bin"));
         command.addAll(JvmCommand.small().running(mainClass, arguments));
         try {
-            ClusterFolder.createPrivateFolder(folder.logs());
+            ClusterFiles.createPrivateFolder(folder.logs());
             StartReport.delete(folder);
             return new ProcessBuilder(command)
                     .redirectInput(new File("/dev/null"))

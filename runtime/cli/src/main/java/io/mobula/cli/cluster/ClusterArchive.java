@@ -3,6 +3,9 @@ package io.mobula.cli.cluster;
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
+import io.mobula.discovery.SupervisorLock;
+import io.mobula.system.CommandFailed;
 import io.mobula.system.FileTrees;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
@@ -187,12 +190,12 @@ public final class ClusterArchive {
                         "%s is the backup of a running cluster. Restore it with `mobula backup restore`."
                                 .formatted(archive));
             checkMark(zip);
-            ClusterFolder.createPrivateFolder(folder.dir());
+            ClusterFiles.createPrivateFolder(folder.dir());
             Path draft = Files.createTempDirectory(folder.dir(), "restoring");
             try {
                 for (ZipEntry entry : Collections.list(zip.entries())) unpack(zip, entry, draft);
                 Path pauseFile = new ClusterFolder(draft).pauseFile();
-                ClusterFolder.createPrivateFolder(pauseFile.getParent());
+                ClusterFiles.createPrivateFolder(pauseFile.getParent());
                 AtomicFile.force(Files.writeString(pauseFile, ""));
                 for (String part : PARTS)
                     if (Files.exists(draft.resolve(part)))
@@ -235,7 +238,7 @@ public final class ClusterArchive {
 
     private static void unpack(ZipFile zip, ZipEntry entry, Path into) throws IOException {
         Path file = place(entry, into);
-        ClusterFolder.createPrivateFolder(entry.isDirectory() ? file : file.getParent());
+        ClusterFiles.createPrivateFolder(entry.isDirectory() ? file : file.getParent());
         if (entry.isDirectory()) return;
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
             copy(zip, entry, out);

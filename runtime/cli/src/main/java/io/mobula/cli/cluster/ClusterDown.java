@@ -1,7 +1,9 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Optional;

@@ -5,12 +5,14 @@ import io.mobula.cli.certificate.CertificateFolder;
 import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.cli.job.Target;
-import io.mobula.cli.text.FileErrors;
 import io.mobula.config.ApiConfig;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
 import io.mobula.ssh.Tunnels;
+import io.mobula.system.CommandFailed;
+import io.mobula.system.FileErrors;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -33,7 +35,7 @@ import java.util.stream.Stream;
  *
  * <p>Anyone who can read the token can use the cluster. The file is therefore created with mode 0600, so that others cannot read it at any moment.
  */
-public record ClusterFolder(Path dir) {
+public record ClusterFolder(Path dir) implements ClusterFiles {
     private static final int TOKEN_BYTES = 32;
 
     public ClusterFolder {
@@ -62,11 +64,6 @@ public record ClusterFolder(Path dir) {
         var issuer = new Certificates(certificates());
         if (ca().isEmpty()) issuer.createAuthority(clusterId().toString());
         issuer.issue(node, Certificates.NODE_LIFE, Certificates.IfExists.REPLACE);
-    }
-
-    /** The folder that says which job of Slurm may use this cluster. It exists once a job has done so. */
-    public Path slurmClaims() {
-        return dir.resolve("slurm");
     }
 
     public Path logs() {
@@ -99,32 +96,6 @@ public record ClusterFolder(Path dir) {
         return logs().resolve("supervisor.log");
     }
 
-    /** The address of the cluster that runs from this folder. Looks for the file first, because JSON is slow to load. */
-    public Optional<String> runningAddress() {
-        return Files.exists(state())
-                ? SupervisorState.ofRunning(this).map(SupervisorState::livingAddress)
-                : hostsAddress();
-    }
-
-    /** The file that lists the hosts of {@code cluster up --hosts}. */
-    public Path hosts() {
-        return dir.resolve("hosts.json");
-    }
-
-    public Path hostsAddressFile() {
-        return dir.resolve("hosts.address");
-    }
-
-    /** The address of a cluster on hosts, from its {@code cluster up} until its {@code cluster down}. */
-    public Optional<String> hostsAddress() {
-        if (!Files.exists(hostsAddressFile())) return Optional.empty();
-        try {
-            return Optional.of(Files.readString(hostsAddressFile()).strip());
-        } catch (IOException unreadable) {
-            throw CommandFailed.of("Cannot read " + hostsAddressFile(), unreadable);
-        }
-    }
-
     /** A node of this folder's cluster, with the cluster's own token. */
     public Target target(String address) {
         return new Target(address, Tokens.read(token()), ca(), Optional.empty(), Tunnels.of(dir));
@@ -135,14 +106,6 @@ public record ClusterFolder(Path dir) {
                 .cluster()
                 .id()
                 .orElseThrow(() -> new CommandFailed(conf() + " has no cluster.id. Add the id of the cluster."));
-    }
-
-    Path state() {
-        return dir.resolve("supervisor.json");
-    }
-
-    Path lock() {
-        return dir.resolve("supervisor.lock");
     }
 
     /** The number of nodes in the last start from this folder; empty before the first start. */
@@ -230,7 +193,7 @@ public record ClusterFolder(Path dir) {
                 .orElseThrow();
         rememberSize(size().orElseThrow());
         try {
-            createPrivateFolder(aside.dir);
+            ClusterFiles.createPrivateFolder(aside.dir);
             for (Path part : List.of(
                     conf(),
                     token(),
@@ -265,7 +228,7 @@ public record ClusterFolder(Path dir) {
                             .formatted(dir));
         }
         try {
-            createPrivateFolder(dir);
+            ClusterFiles.createPrivateFolder(dir);
             writeNew(token(), token + "\n", "rw-------");
             writeNew(conf(), confText(id), "rw-r--r--");
         } catch (FileAlreadyExistsException raced) {
@@ -279,17 +242,6 @@ public record ClusterFolder(Path dir) {
                     failed);
         }
         return id;
-    }
-
-    /** Creates a folder, with its missing parents, that only this user can open. */
-    public static void createPrivateFolder(Path folder) throws IOException {
-        if (Files.isDirectory(folder)) return;
-        if (isPosix(folder)) {
-            Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectories(folder);
-        }
     }
 
     private static void writeNew(Path file, String text, String mode) throws IOException {

@@ -7,6 +7,8 @@ import io.mobula.cli.cluster.NodePlan.Share;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,7 +238,7 @@ final class ClusterPlanner {
             var _ = PrivateFolder.ensure(folder.dir());
         }
         try {
-            ClusterFolder.createPrivateFolder(folder.nodes());
+            ClusterFiles.createPrivateFolder(folder.nodes());
             for (NodePlan plan : plans)
                 AtomicFile.at(folder.nodeConf(plan.name())).write(plan.confText());
         } catch (IOException failed) {

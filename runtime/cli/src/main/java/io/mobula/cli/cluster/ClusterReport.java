@@ -8,6 +8,7 @@ import io.mobula.cli.text.Table;
 import io.mobula.cli.text.Table.Column;
 import io.mobula.config.ApiConfig;
 import io.mobula.config.UserHome;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.report.Counts;
 import java.io.IOException;
 import java.nio.file.Files;

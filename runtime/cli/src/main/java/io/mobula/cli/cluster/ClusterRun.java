@@ -1,13 +1,16 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.error.CodedException;
-import io.mobula.cli.cluster.SupervisorState.Phase;
 import io.mobula.cli.text.Console;
 import io.mobula.config.ConfigInvalidException;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.SupervisorLock;
+import io.mobula.discovery.SupervisorState;
+import io.mobula.discovery.SupervisorState.Phase;
 import io.mobula.output.JobProcesses;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -249,11 +252,5 @@ public final class ClusterRun {
                 .toList();
         return new SupervisorState(
                 ProcessHandle.current().pid(), phase, plans.getFirst().address(), nodes);
-    }
-
-    static CommandFailed alreadyRuns(ClusterFolder folder) {
-        return new CommandFailed(
-                "A cluster already runs from %s. Stop it with `mobula cluster down`, or choose another folder with --dir."
-                        .formatted(folder.dir()));
     }
 }

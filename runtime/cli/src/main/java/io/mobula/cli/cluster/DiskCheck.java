@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.cli.text.Figures;
+import io.mobula.system.CommandFailed;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

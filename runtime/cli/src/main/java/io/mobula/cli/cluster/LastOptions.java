@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

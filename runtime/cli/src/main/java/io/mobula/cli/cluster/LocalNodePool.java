@@ -8,6 +8,8 @@ import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +61,7 @@ public final class LocalNodePool implements NodeProvider.Pool {
             throw new CommandFailed(
                     "%s lists no control.nodes, so further nodes cannot find the cluster. Add the setting."
                             .formatted(settingsFile));
-        ClusterFolder.createPrivateFolder(dataFolders());
+        ClusterFiles.createPrivateFolder(dataFolders());
         lock = ProcessLock.tryTake(dataFolders().resolve("lock"))
                 .orElseThrow(() ->
                         new CommandFailed("An autoscaler already runs for %s. Stop it first.".formatted(folder.dir())));

@@ -5,6 +5,10 @@ import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Figures;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
+import io.mobula.discovery.SupervisorLock;
+import io.mobula.discovery.SupervisorState;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +84,7 @@ public record LocalUpgrade(UpgradeRequest request, Console console) {
     private void backUp() {
         Path file = backupFolder().resolve(UpgradeRequest.newBackupName() + ".zip");
         try {
-            ClusterFolder.createPrivateFolder(backupFolder());
+            ClusterFiles.createPrivateFolder(backupFolder());
             for (Path draft : backups("*" + ClusterArchive.DRAFT_ENDING)) Files.delete(draft);
             long bytes = ClusterArchive.backup(folder(), file);
             console.line("Saved a backup (%s). Keep it secret: it contains the cluster's token and keys."

@@ -3,6 +3,7 @@ package io.mobula.cli.cluster;
 import io.mobula.api.Gpus;
 import io.mobula.credential.JobToken;
 import io.mobula.output.ExitCode;
+import io.mobula.system.CommandFailed;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.time.Duration;

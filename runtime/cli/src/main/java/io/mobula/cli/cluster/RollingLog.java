@@ -1,5 +1,6 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.discovery.ClusterFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -117,7 +118,7 @@ final class RollingLog implements AutoCloseable {
     }
 
     private Writer open() throws IOException {
-        ClusterFolder.createPrivateFolder(file.toAbsolutePath().getParent());
+        ClusterFiles.createPrivateFolder(file.toAbsolutePath().getParent());
         return Files.newBufferedWriter(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 }

@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
+import io.mobula.discovery.ClusterFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ record StartReport(List<String> warnings, List<String> progress, Optional<String
 
     /** Replaces the report of the folder in one step. */
     void write(ClusterFolder folder) throws IOException {
-        ClusterFolder.createPrivateFolder(folder.logs());
+        ClusterFiles.createPrivateFolder(folder.logs());
         AtomicFile.at(file(folder)).write(JsonMapper.shared().writeValueAsString(this) + "\n");
     }
 

@@ -2,6 +2,8 @@ package io.mobula.cli.cluster;
 
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorState;
+import io.mobula.system.CommandFailed;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;

@@ -5,6 +5,7 @@ import io.mobula.cli.cluster.RestartBudget.Decision;
 import io.mobula.config.MobulaConfig;
 import io.mobula.output.ExitCode;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;

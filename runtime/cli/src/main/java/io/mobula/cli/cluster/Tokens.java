@@ -1,6 +1,7 @@
 package io.mobula.cli.cluster;
 
-import io.mobula.cli.text.FileErrors;
+import io.mobula.system.CommandFailed;
+import io.mobula.system.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.system.CommandFailed;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;

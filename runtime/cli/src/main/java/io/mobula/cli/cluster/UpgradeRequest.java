@@ -1,5 +1,6 @@
 package io.mobula.cli.cluster;
 
+import io.mobula.system.CommandFailed;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -2,8 +2,8 @@ package io.mobula.cli.control;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.TargetedCommand;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.report.ClusterStatus;
+import io.mobula.system.CommandFailed;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;

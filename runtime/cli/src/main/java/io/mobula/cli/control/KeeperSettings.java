@@ -1,8 +1,8 @@
 package io.mobula.cli.control;
 
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.hosts.Inventory;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.Inventory;
 import java.util.List;
 import java.util.Optional;
 

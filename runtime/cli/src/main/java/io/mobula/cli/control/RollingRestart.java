@@ -2,11 +2,11 @@ package io.mobula.cli.control;
 
 import io.mobula.api.spi.PrintableText;
 import io.mobula.cli.StatusSource;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;
 import io.mobula.report.ClusterStatus;
+import io.mobula.system.CommandFailed;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

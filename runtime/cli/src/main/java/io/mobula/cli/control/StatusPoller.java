@@ -1,9 +1,9 @@
 package io.mobula.cli.control;
 
 import io.mobula.cli.StatusSource;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.job.Target;
 import io.mobula.report.ClusterStatus;
+import io.mobula.system.CommandFailed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.mobula.cli.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.Installation;
 import io.mobula.cli.cluster.JvmCommand;
+import io.mobula.system.CommandFailed;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,8 @@
 package io.mobula.cli.hosts;
 
 import io.mobula.cli.certificate.NodeSubject;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.discovery.Inventory;
+import io.mobula.system.CommandFailed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,14 @@ import java.util.regex.Pattern;
 public record HostEntry(String destination, Optional<String> address) {
     /** Strict, because {@code ssh} puts both names into the shell code of a ProxyCommand. */
     private static final Pattern FORM = Pattern.compile("((?:\\w[\\w.-]*@)?\\w[\\w.-]{0,63})(?:=([\\w:][\\w.:-]*))?");
+
+    static HostEntry of(Inventory.Host host) {
+        return new HostEntry(host.destination(), Optional.of(host.address()));
+    }
+
+    static List<HostEntry> allOf(Inventory inventory) {
+        return inventory.hosts().stream().map(HostEntry::of).toList();
+    }
 
     /** Parses entries that are separated by commas. */
     public static List<HostEntry> parseAll(String text) {

@@ -1,7 +1,7 @@
 package io.mobula.cli.hosts;
 
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.Installation;
+import io.mobula.system.CommandFailed;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.mobula.cli.hosts;
 
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.cluster.SupervisorLock;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorLock;
 import io.mobula.report.Counts;
 import io.mobula.ssh.SshConnection;
 import io.mobula.ssh.Tunnels;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;

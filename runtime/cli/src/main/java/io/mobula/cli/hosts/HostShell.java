@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.ShellWords;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.ssh.SshConnection;
+import io.mobula.system.CommandFailed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

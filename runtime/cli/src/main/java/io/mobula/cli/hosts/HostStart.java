@@ -1,9 +1,10 @@
 package io.mobula.cli.hosts;
 
 import io.mobula.cli.NodeMain;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.HostSupervisor;
 import io.mobula.cli.cluster.JvmCommand;
+import io.mobula.discovery.Inventory;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,15 +1,16 @@
 package io.mobula.cli.hosts;
 
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.Inventory;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
 import java.util.List;
 
 /** Carries out {@code mobula cluster down} for a cluster on hosts. The nodes' data stays on the hosts. */
 public record HostsDown(ClusterFolder folder, Inventory inventory, Console console) {
     public void stopAll() throws InterruptedException {
-        try (var group = new HostGroup(folder, inventory.entries())) {
+        try (var group = new HostGroup(folder, HostEntry.allOf(inventory))) {
             stop(group);
             // If no host was reached, the cluster probably runs on, and programs must not turn to an embedded node.
             if (!group.healthy().isEmpty()) LocalAccess.close(folder);
@@ -42,7 +43,7 @@ public record HostsDown(ClusterFolder folder, Inventory inventory, Console conso
                             .formatted(name, name));
         return inventory
                 .find(name)
-                .map(Inventory.Host::entry)
+                .map(HostEntry::of)
                 .orElseThrow(() -> new CommandFailed("The cluster has no host %s. Its hosts are %s."
                         .formatted(name, String.join(", ", inventory.names()))));
     }

@@ -1,8 +1,9 @@
 package io.mobula.cli.hosts;
 
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.discovery.Inventory;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -46,7 +47,7 @@ public record HostsRequest(
     /** The known hosts and the named ones. A known host keeps its user and its address unless others are given. */
     List<HostEntry> allHosts(Inventory before) {
         var byName = new LinkedHashMap<String, HostEntry>();
-        for (HostEntry known : before.entries()) byName.put(known.name(), known);
+        for (HostEntry known : HostEntry.allOf(before)) byName.put(known.name(), known);
         for (HostEntry named : hosts)
             byName.merge(
                     named.name(),

@@ -2,6 +2,7 @@ package io.mobula.cli.hosts;
 
 import io.mobula.cli.cluster.UpgradeRequest;
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.Inventory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,7 @@ public record HostsUpgrade(UpgradeRequest request, Inventory inventory, Console 
         var settings = new HostSettings(request.folder(), request.settings());
         settings.requireNoOtherPorts(inventory.ports());
         if (saves && settings.movesData()) throw UpgradeRequest.cannotBackUp("node.data-dir or durable.folder");
-        try (var group = new HostGroup(request.folder(), inventory.entries())) {
+        try (var group = new HostGroup(request.folder(), HostEntry.allOf(inventory))) {
             Set<HostShell> outdated = install(group);
             if (!outdated.isEmpty()) console.line("Stopping the nodes.");
             group.each("stop the node", host -> {

@@ -1,9 +1,9 @@
 package io.mobula.cli.hosts;
 
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.Installation;
 import io.mobula.cli.text.Console;
 import io.mobula.cli.text.Figures;
+import io.mobula.system.CommandFailed;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.io.InputStream;

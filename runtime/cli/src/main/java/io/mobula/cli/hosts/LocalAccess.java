@@ -2,10 +2,11 @@ package io.mobula.cli.hosts;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.Inventory;
 import io.mobula.probe.PortProbe;
 import io.mobula.ssh.Tunnels;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.mobula.cli.hosts;
 
 import io.mobula.cli.cluster.FreePorts;
 import io.mobula.cli.cluster.Installation;
+import io.mobula.discovery.Inventory;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@
  *
  * <ol>
  *   <li>A step looks at the host and does only what is missing, so a failed command can simply be repeated.
- *   <li>A host is in the {@link io.mobula.cli.hosts.Inventory} before its node starts, so {@code down} finds every node.
+ *   <li>A host is in the {@link io.mobula.discovery.Inventory} before its node starts, so {@code down} finds every node.
  *   <li>Names and settings reach a shell only as quoted arguments.
  * </ol>
  */

@@ -1,6 +1,6 @@
 package io.mobula.cli.job;
 
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.system.CommandFailed;
 import io.mobula.system.Signals;
 
 /** Handles Ctrl-C, which otherwise ends the JVM. */

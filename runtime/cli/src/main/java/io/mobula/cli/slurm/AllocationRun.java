@@ -4,12 +4,15 @@ import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.ShellWords;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.ClusterRun;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.NodeGroup;
 import io.mobula.cli.cluster.StopSignal;
-import io.mobula.cli.cluster.SupervisorLock;
 import io.mobula.cli.cluster.Tokens;
+import io.mobula.discovery.Contact;
+import io.mobula.discovery.FolderClaim;
+import io.mobula.discovery.Slurm;
+import io.mobula.discovery.SupervisorLock;
 import io.mobula.report.Counts;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -73,7 +76,7 @@ final class AllocationRun {
         List<String> names = SlurmFolder.nodeNames(shares.size());
         prepareFolder(names);
         List<MachineProbe.Facts> machines = MachineProbe.askAll(slurm, shares, claim.dir());
-        Contact contact = Contact.on(machines.getFirst(), settings.overrides());
+        Contact contact = machines.getFirst().contact(settings.overrides());
         var commands = new LinkedHashMap<String, List<String>>();
         for (int i = 0; i < names.size(); i++) {
             List<String> node = settings.prepare(names.get(i), shares.get(i), machines.get(i), contact);

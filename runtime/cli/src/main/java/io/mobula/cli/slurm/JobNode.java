@@ -1,10 +1,13 @@
 package io.mobula.cli.slurm;
 
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.cluster.NodeGroup;
 import io.mobula.cli.cluster.StopSignal;
+import io.mobula.discovery.Contact;
+import io.mobula.discovery.FolderClaim;
+import io.mobula.discovery.Slurm;
+import io.mobula.system.CommandFailed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.mobula.cli.slurm;
 
+import io.mobula.discovery.Slurm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -2,7 +2,10 @@ package io.mobula.cli.slurm;
 
 import io.mobula.cli.cluster.FreePorts;
 import io.mobula.cli.cluster.JvmCommand;
+import io.mobula.config.ControlPeer;
 import io.mobula.config.Machine;
+import io.mobula.discovery.Contact;
+import io.mobula.discovery.Slurm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +26,13 @@ public final class MachineProbe {
      * @param host the host name or address at which other machines reach it
      * @param freePorts enough for a control node
      */
-    record Facts(String machine, String host, long memoryBytes, List<Integer> freePorts) {}
+    record Facts(String machine, String host, long memoryBytes, List<Integer> freePorts) {
+        /** The contact of a cluster whose control node runs on this machine. */
+        Contact contact(List<String> overrides) {
+            var control = new ControlPeer(Contact.CONTROL_NODE, host, freePorts.get(1), freePorts.get(2));
+            return new Contact(control, freePorts.get(0), overrides);
+        }
+    }
 
     private MachineProbe() {}
 

@@ -1,6 +1,7 @@
 package io.mobula.cli.slurm;
 
-import io.mobula.cli.cluster.CommandFailed;
+import io.mobula.discovery.Slurm;
+import io.mobula.system.CommandFailed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,13 @@ package io.mobula.cli.slurm;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
-import io.mobula.cli.cluster.SupervisorLock;
-import io.mobula.cli.cluster.SupervisorState;
+import io.mobula.discovery.Contact;
+import io.mobula.discovery.FolderClaim;
+import io.mobula.discovery.Slurm;
+import io.mobula.discovery.SupervisorLock;
+import io.mobula.discovery.SupervisorState;
 import io.mobula.output.JobProcesses;
+import io.mobula.system.CommandFailed;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +27,7 @@ public record SlurmFolder(ClusterFolder folder) {
 
     /** The address of the cluster, if it is up in an allocation. */
     public Optional<String> runningAddress() {
-        return claim().flatMap(FolderClaim::contact).map(Contact::address);
+        return FolderClaim.runningAddress(folder);
     }
 
     public CommandFailed noCluster() {

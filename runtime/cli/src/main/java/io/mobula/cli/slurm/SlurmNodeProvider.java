@@ -2,6 +2,7 @@ package io.mobula.cli.slurm;
 
 import io.mobula.api.resource.NodeProvider;
 import io.mobula.cli.cluster.ClusterFolder;
+import io.mobula.discovery.Slurm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,6 +9,7 @@ import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlConfig;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.discovery.SupervisorState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.cluster.ClusterFolder;
-import io.mobula.cli.cluster.CommandFailed;
 import io.mobula.cli.text.Console;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.Inventory;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.mobula.cli.slurm;
 
+import io.mobula.discovery.Slurm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.mobula.cli.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.mobula.system.FileErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;

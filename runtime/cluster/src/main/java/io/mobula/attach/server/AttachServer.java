@@ -7,7 +7,7 @@ import io.mobula.attach.message.Connection;
 import io.mobula.call.Conduit;
 import io.mobula.call.ConnectionConsumer;
 import io.mobula.call.Hello;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.system.Threads;
 import java.util.Optional;

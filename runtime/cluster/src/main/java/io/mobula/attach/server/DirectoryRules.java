@@ -1,7 +1,7 @@
 package io.mobula.attach.server;
 
 import io.mobula.access.Principal;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.DirectoryReply;

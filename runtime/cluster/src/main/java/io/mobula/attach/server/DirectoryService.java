@@ -1,8 +1,8 @@
 package io.mobula.attach.server;
 
 import io.mobula.attach.message.DirectoryListing;
-import io.mobula.control.ControlClient;
-import io.mobula.control.ListedJob;
+import io.mobula.control.client.ControlClient;
+import io.mobula.control.client.ListedJob;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorRecord.Dead;

@@ -4,7 +4,7 @@ import io.mobula.attach.message.AttachTiming;
 import io.mobula.attach.message.NodeStatus.HomeDriver;
 import io.mobula.attach.server.LeaseTable.LeasedDriver;
 import io.mobula.attach.server.LeaseTable.Verdict;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;

@@ -2,8 +2,8 @@ package io.mobula.attach.server;
 
 import io.mobula.access.Principal;
 import io.mobula.attach.message.JobRequest;
-import io.mobula.control.ControlClient;
-import io.mobula.control.JobSpec;
+import io.mobula.control.client.ControlClient;
+import io.mobula.control.client.JobSpec;
 import io.mobula.core.id.ProcessId;
 import io.mobula.credential.Role;
 import java.util.concurrent.CompletionStage;

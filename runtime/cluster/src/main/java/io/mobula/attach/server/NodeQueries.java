@@ -12,7 +12,7 @@ import io.mobula.core.id.ProcessId;
 import io.mobula.release.ThisRelease;
 import io.mobula.report.CommandChange;
 import io.mobula.report.JobReport;
-import io.mobula.submit.SubmitAsk;
+import io.mobula.submit.message.SubmitAsk;
 import io.mobula.system.LazyLogger;
 import io.mobula.watch.NodeEvent;
 import io.mobula.watch.WatchAsk;

@@ -7,8 +7,8 @@ import io.mobula.core.control.Operation;
 import io.mobula.core.id.ProcessId;
 import io.mobula.credential.Role;
 import io.mobula.secret.SecretRequest;
-import io.mobula.submit.SubmitAnswer;
-import io.mobula.submit.SubmitAsk;
+import io.mobula.submit.message.SubmitAnswer;
+import io.mobula.submit.message.SubmitAsk;
 import io.mobula.watch.WatchAsk;
 
 /**

@@ -10,7 +10,7 @@ import io.mobula.call.Hello;
 import io.mobula.call.Identity;
 import io.mobula.call.Purpose;
 import io.mobula.call.RejectCode;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.id.ProcessId;
 import io.mobula.credential.Role;
 import io.mobula.link.BulkLinks;

@@ -3,7 +3,7 @@ package io.mobula.attach.server;
 import io.mobula.attach.message.AttachCodec;
 import io.mobula.attach.message.Connection;
 import io.mobula.attach.message.ToDriver;
-import io.mobula.control.ControlClient;
+import io.mobula.control.client.ControlClient;
 import io.mobula.core.control.AttachedUpdates;
 import io.mobula.core.control.PublishedState.Progress;
 import io.mobula.core.control.PublishedState.UpdateLimit;

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.cli.text.Console;
+import io.mobula.discovery.SupervisorState;
+import io.mobula.system.CommandFailed;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -2,6 +2,7 @@ package io.mobula.cli.cluster;
 
 import io.mobula.cli.cluster.UpRequest.Lifetime;
 import io.mobula.cli.text.Console;
+import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;

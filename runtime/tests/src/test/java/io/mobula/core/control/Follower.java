@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.control.FollowRequests;
+import io.mobula.control.client.FollowRequests;
 import io.mobula.core.control.ControlEvent.Died;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.ProcessSet;

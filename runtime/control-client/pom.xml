@@ -1,0 +1,35 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.mobula</groupId>
+    <artifactId>mobula-runtime-modules</artifactId>
+    <version>${revision}</version>
+  </parent>
+  <artifactId>mobula-control-client</artifactId>
+  <name>Mobula control client</name>
+  <description>The records of the control log, and the interface through which drivers, executors and nodes use that log.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.mobula</groupId>
+      <artifactId>mobula-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
+</project>

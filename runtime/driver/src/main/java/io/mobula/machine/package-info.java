@@ -1,0 +1,5 @@
+/** Reads this machine's identity and its free memory. */
+@NullMarked
+package io.mobula.machine;
+
+import org.jspecify.annotations.NullMarked;
