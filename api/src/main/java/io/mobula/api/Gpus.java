@@ -1,7 +1,7 @@
 package io.mobula.api;
 
-import io.mobula.api.spi.CudaDevices;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.system.CudaDevices;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

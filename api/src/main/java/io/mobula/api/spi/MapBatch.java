@@ -3,6 +3,7 @@ package io.mobula.api.spi;
 import io.mobula.api.Fn;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Task;
+import io.mobula.api.spi.rule.RetryRule;
 import java.lang.reflect.Array;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

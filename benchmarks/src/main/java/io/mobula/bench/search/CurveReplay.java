@@ -1,6 +1,6 @@
 package io.mobula.bench.search;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.bench.search.CurveTable.Network;
 import io.mobula.tune.Observation;
 import io.mobula.tune.Scheduler;

@@ -1,8 +1,8 @@
 package io.mobula.controlapi;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.cli.ClusterTerminal;
 import io.mobula.cli.Services;
 import io.mobula.cli.watch.WatchSource.Event;

@@ -1,7 +1,7 @@
 package io.mobula.controlapi;
 
-import io.mobula.api.spi.CommandProvider.Terminal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.command.CommandProvider.Terminal;
 import io.mobula.run.record.RecordJournal;
 import java.util.List;
 import picocli.CommandLine;

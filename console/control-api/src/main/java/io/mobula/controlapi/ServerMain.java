@@ -1,7 +1,7 @@
 package io.mobula.controlapi;
 
 import io.mobula.api.ConnectOptions;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.attach.message.JobRequest;
 import io.mobula.cli.Services;
 import io.mobula.cli.job.Target;

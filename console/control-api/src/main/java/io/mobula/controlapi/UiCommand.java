@@ -1,6 +1,6 @@
 package io.mobula.controlapi;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.cli.ClusterTerminal;
 import io.mobula.cli.Services;
 import io.mobula.config.ApiConfig;

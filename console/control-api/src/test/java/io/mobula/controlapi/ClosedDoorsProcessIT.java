@@ -12,7 +12,7 @@ import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.spi.Account;
+import io.mobula.api.spi.system.Account;
 import io.mobula.call.Token;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.ClusterFolder;

@@ -10,7 +10,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.workflow.file.WorkflowCommand;
 import io.mobula.workflow.file.WorkflowFile;
 import io.mobula.workflow.file.WorkflowFileException;

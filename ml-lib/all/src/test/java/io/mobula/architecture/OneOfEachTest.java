@@ -16,7 +16,7 @@ import com.tngtech.archunit.core.importer.Location;
 import io.mobula.api.Retry;
 import io.mobula.api.error.CodedException;
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

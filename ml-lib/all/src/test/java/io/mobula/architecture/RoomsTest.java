@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The classes of two large packages cannot move, because released programs, libraries and stored runs name them. The
+ * Many classes of two large packages cannot move, because released programs, libraries and stored runs name them. The
  * files in {@code src/test/rooms} divide each package into rooms, and say which other rooms a room may use.
  */
 class RoomsTest {
@@ -32,25 +32,26 @@ class RoomsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"io.mobula.workflow", "io.mobula.api.spi"})
-    void eachClassHasARoomAndUsesOnlyTheRoomsThatAreOpenToIt(String name) throws IOException {
+    @CsvSource({"io.mobula.workflow, false", "io.mobula.api.spi, true"})
+    void eachClassHasARoomAndUsesOnlyTheRoomsThatAreOpenToIt(String name, boolean withSubpackages) throws IOException {
         Map<String, Room> rooms = readRooms(Path.of("src/test/rooms", name + ".txt"));
         List<JavaClass> classes = new ClassFileImporter()
                         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                         .withImportOption(location -> !location.contains("-tests.jar"))
-                        .withImportOption(location -> location.matches(directlyIn(name)))
+                        .withImportOption(location -> location.matches(classesIn(name, withSubpackages)))
                         .importPackages(name)
                         .stream()
                         .toList();
         var found = new TreeSet<String>();
         classes.forEach(type -> found.add(outermost(type)));
-        assertEquals(new TreeSet<>(rooms.keySet()), found, "Put a new class into a subpackage, or else into a room");
+        assertEquals(
+                new TreeSet<>(rooms.keySet()), found, "Give each class a room, or move it to a subpackage of workflow");
 
         var crossings = new TreeSet<String>();
         for (JavaClass type : classes)
             for (Dependency use : type.getDirectDependenciesFromSelf()) {
                 JavaClass used = use.getTargetClass().getBaseComponentType();
-                if (!used.getPackageName().equals(name)) continue;
+                if (!classes.contains(used)) continue;
                 Room from = rooms.get(outermost(type));
                 Room to = rooms.get(outermost(used));
                 if (!from.mayUse(to))
@@ -60,8 +61,8 @@ class RoomsTest {
         assertEquals(Set.of(), crossings);
     }
 
-    private static Pattern directlyIn(String name) {
-        return Pattern.compile(".*/" + name.replace('.', '/') + "/[A-Z][^/]*");
+    private static Pattern classesIn(String name, boolean withSubpackages) {
+        return Pattern.compile(".*/" + name.replace('.', '/') + (withSubpackages ? "(/[a-z]+)*" : "") + "/[A-Z][^/]*");
     }
 
     private static String outermost(JavaClass type) {

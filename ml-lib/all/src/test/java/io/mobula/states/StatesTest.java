@@ -2,7 +2,7 @@ package io.mobula.states;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.run.log.RunSummary;
 import io.mobula.serve.core.ServeTransitions;
 import io.mobula.train.core.TrainTransitions;

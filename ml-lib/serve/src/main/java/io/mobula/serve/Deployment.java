@@ -9,7 +9,7 @@ import io.mobula.api.ActorFactory;
 import io.mobula.api.Secret;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.serve.core.ErrorLimit;
 import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.core.Split;

@@ -1,7 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.serve.server.ServerEntries;
 import io.mobula.serve.spi.EntryReader;
 import io.mobula.workflow.spi.DeploymentFiles;

@@ -4,7 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.serve.ReplicaMonitor.Finding;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.Fleet;

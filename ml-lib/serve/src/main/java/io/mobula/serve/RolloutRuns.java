@@ -2,8 +2,8 @@ package io.mobula.serve;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.Step;
 import io.mobula.api.spi.SubmitLimit;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.run.RolloutNames;
 import io.mobula.run.log.RunCommand;
 import io.mobula.run.log.RunStore;

@@ -1,7 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.api.Cluster;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.cli.ActionCommand;
 import io.mobula.run.cli.Actions;
 import io.mobula.serve.cli.ServeAccess;

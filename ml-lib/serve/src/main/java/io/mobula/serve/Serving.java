@@ -10,7 +10,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
 import io.mobula.api.spi.Migration;
 import io.mobula.api.spi.RunStorage;
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.monitor.ServeMonitor;

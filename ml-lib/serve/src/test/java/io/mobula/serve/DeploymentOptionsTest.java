@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Emitter;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.serve.core.ScalingRule;
 import io.mobula.serve.infer.Datatype;
 import io.mobula.serve.infer.InferResponse;

@@ -9,7 +9,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.spi.DetachedProcesses;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.serve.replica.ReplicaVariables;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.PlacementException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.spi.RetryAdvice;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.train.checkpoint.CheckpointException;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.core.Failure;

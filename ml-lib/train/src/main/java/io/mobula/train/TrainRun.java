@@ -7,7 +7,7 @@ import io.mobula.api.error.ActorException;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
 import io.mobula.api.error.WaitInterruptedException;
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.run.RunLease;
 import io.mobula.run.RunRecorder;
 import io.mobula.run.log.RunSummary;

@@ -5,7 +5,7 @@ import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.NodeSockets;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.Sigterm;
+import io.mobula.api.spi.system.Sigterm;
 import io.mobula.train.collective.CollectiveException;
 import io.mobula.train.collective.Endpoint;
 import io.mobula.train.collective.Hub;

@@ -1,7 +1,7 @@
 package io.mobula.trigger;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.cli.TextTerminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;

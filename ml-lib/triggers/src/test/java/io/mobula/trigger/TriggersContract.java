@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.Journal;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.cli.TextTerminal;
 import io.mobula.run.log.Streams;
 import io.mobula.run.record.RecordJournal;

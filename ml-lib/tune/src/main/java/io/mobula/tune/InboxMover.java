@@ -2,7 +2,7 @@ package io.mobula.tune;
 
 import io.mobula.api.ActorContext;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.ActorMove;
+import io.mobula.api.spi.system.ActorMove;
 import io.mobula.run.host.Threads;
 import io.mobula.train.group.Drains;
 

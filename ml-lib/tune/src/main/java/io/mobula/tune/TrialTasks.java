@@ -15,7 +15,7 @@ import io.mobula.api.error.TaskCancelledException;
 import io.mobula.api.error.TaskFailedException;
 import io.mobula.api.error.TaskLostException;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.run.host.StepRelay;
 import io.mobula.run.reads.WorkTexts;
 import io.mobula.tune.core.Event.Failure;

@@ -1,7 +1,7 @@
 package io.mobula.yaml;
 
-import io.mobula.api.spi.CommandOutcome;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.command.CommandOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** An error in a file. The message begins with the file, the line and the column. */

@@ -1,6 +1,6 @@
 package io.mobula.cli;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.cli.job.Target;
 import java.nio.file.Path;
 

@@ -2,7 +2,7 @@ package io.mobula.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.CommandOutcome;
+import io.mobula.api.spi.command.CommandOutcome;
 import io.mobula.cli.text.Console;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

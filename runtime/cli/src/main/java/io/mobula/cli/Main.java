@@ -1,8 +1,8 @@
 package io.mobula.cli;
 
-import io.mobula.api.spi.CommandOutcome;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.command.CommandOutcome;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.cli.text.Console;
 import io.mobula.config.ConfigInvalidException;
 import io.mobula.config.MisspeltVariables;

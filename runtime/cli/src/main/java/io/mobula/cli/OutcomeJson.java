@@ -1,7 +1,7 @@
 package io.mobula.cli;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.mobula.api.spi.CommandOutcome;
+import io.mobula.api.spi.command.CommandOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

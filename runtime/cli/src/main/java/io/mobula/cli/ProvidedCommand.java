@@ -2,10 +2,10 @@ package io.mobula.cli;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandOutcome;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.command.CommandOutcome;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.cli.job.Interrupts;
 import io.mobula.cli.job.Target;
 import io.mobula.cli.text.Console;

@@ -1,6 +1,6 @@
 package io.mobula.cli;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.cli.control.ControlSource;
 import io.mobula.cli.job.ActorSource;
 import io.mobula.cli.job.ExplainSource;

@@ -1,6 +1,6 @@
 package io.mobula.cli;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.mobula.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.CommandOutcome;
+import io.mobula.api.spi.command.CommandOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

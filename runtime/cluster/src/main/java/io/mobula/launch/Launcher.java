@@ -1,7 +1,7 @@
 package io.mobula.launch;
 
 import io.mobula.api.spi.ThisProgram;
-import io.mobula.api.spi.UserCache;
+import io.mobula.api.spi.system.UserCache;
 import io.mobula.code.SourceLoader;
 import io.mobula.reuse.PlatformThreads;
 import java.io.IOException;

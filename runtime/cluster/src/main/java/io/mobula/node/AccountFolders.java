@@ -2,9 +2,9 @@ package io.mobula.node;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
-import io.mobula.api.spi.Account;
-import io.mobula.api.spi.PrivateFolder;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.system.Account;
+import io.mobula.api.spi.system.PrivateFolder;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.TlsConfig;
 import io.mobula.output.JobOutputId;

@@ -1,6 +1,6 @@
 package io.mobula.node;
 
-import io.mobula.api.spi.Account;
+import io.mobula.api.spi.system.Account;
 import io.mobula.config.CompilerFlags;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ExecutorConfig;

@@ -3,7 +3,7 @@ package io.mobula.node;
 import io.mobula.api.CanIgnoreReturnValue;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.spi.Sigterm;
+import io.mobula.api.spi.system.Sigterm;
 import io.mobula.code.CommonPoolThreads;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;

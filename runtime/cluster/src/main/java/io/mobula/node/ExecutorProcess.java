@@ -1,9 +1,9 @@
 package io.mobula.node;
 
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.Account;
-import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.system.Account;
+import io.mobula.api.spi.system.ProcessTrees;
 import io.mobula.core.directory.OwnProcess;
 import io.mobula.core.message.Demand;
 import io.mobula.output.ExitCode;

@@ -1,7 +1,7 @@
 package io.mobula.node;
 
 import io.mobula.access.Confinement.Rights;
-import io.mobula.api.spi.Account;
+import io.mobula.api.spi.system.Account;
 import io.mobula.attach.message.ExecutorRegistration;
 import io.mobula.call.Address;
 import io.mobula.core.control.ClusterView;

@@ -6,7 +6,7 @@ import io.mobula.api.Secret;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.SessionException;
 import io.mobula.api.spi.ProjectName;
-import io.mobula.api.spi.RestartBackoff;
+import io.mobula.api.spi.rule.RestartBackoff;
 import io.mobula.attach.message.ExecutorRegistration;
 import io.mobula.attach.message.LoanNotifier;
 import io.mobula.attach.server.Attached;

@@ -1,9 +1,9 @@
 package io.mobula.node;
 
 import io.mobula.access.LoginProjects;
-import io.mobula.api.spi.Account;
 import io.mobula.api.spi.Journal;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.Account;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.apirelay.ApiListener;
 import io.mobula.apirelay.ServerProcess;
 import io.mobula.config.ApiConfig;

@@ -1,7 +1,7 @@
 package io.mobula.node;
 
-import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.config.MobulaConfig;
 import io.mobula.config.TlsConfig;
 import io.mobula.credential.JobToken;

@@ -2,8 +2,8 @@ package io.mobula.node;
 
 import io.mobula.access.Confinement;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.Account;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.system.Account;
 import io.mobula.attach.client.PrintedSenders;
 import io.mobula.call.BoundSockets;
 import io.mobula.code.CodeStore;

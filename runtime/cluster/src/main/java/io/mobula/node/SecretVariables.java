@@ -2,8 +2,8 @@ package io.mobula.node;
 
 import io.mobula.api.Secret;
 import io.mobula.api.Secrets;
-import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.core.directory.OwnProcess;
 import java.util.ArrayList;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.mobula.submit;
 
 import io.mobula.api.spi.MaskedStream;
-import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.system.ProcessTrees;
 import io.mobula.output.OutputLog;
 import io.mobula.submit.JobState.Driver;
 import io.mobula.system.LazyLogger;

@@ -2,8 +2,8 @@ package io.mobula.submit;
 
 import io.mobula.access.Confinement;
 import io.mobula.access.Confinement.Rights;
-import io.mobula.api.spi.Account;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.system.Account;
 import io.mobula.credential.JobToken;
 import io.mobula.credential.TokenFilter;
 import io.mobula.submit.message.Submission;

@@ -1,6 +1,6 @@
 package io.mobula.submit;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.output.OutputLog;
 import io.mobula.system.LazyLogger;
 import java.io.IOException;

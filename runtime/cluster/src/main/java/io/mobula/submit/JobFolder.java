@@ -1,6 +1,6 @@
 package io.mobula.submit;
 
-import io.mobula.api.spi.Account;
+import io.mobula.api.spi.system.Account;
 import io.mobula.code.BlobUse;
 import io.mobula.code.CodeStore;
 import io.mobula.code.Manifest;

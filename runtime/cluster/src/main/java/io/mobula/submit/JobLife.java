@@ -1,7 +1,7 @@
 package io.mobula.submit;
 
-import io.mobula.api.spi.Step;
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Step;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.output.ExitCode;
 import io.mobula.submit.JobEvent.Exited;
 import io.mobula.submit.JobEvent.GraceOver;

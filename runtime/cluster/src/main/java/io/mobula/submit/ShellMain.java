@@ -1,6 +1,6 @@
 package io.mobula.submit;
 
-import io.mobula.api.spi.ProcessTrees;
+import io.mobula.api.spi.system.ProcessTrees;
 import io.mobula.system.Threads;
 import java.io.File;
 import java.io.FileDescriptor;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.RestartBackoff;
+import io.mobula.api.spi.rule.RestartBackoff;
 import io.mobula.call.Address;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.submit.JobState.Driver;
 import io.mobula.submit.JobState.Failed;
 import io.mobula.submit.JobState.Running;

@@ -1,6 +1,6 @@
 package io.mobula.submit;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.List;
 
 /** Exposes this package's transition tables to tests in other packages. */

@@ -1,7 +1,7 @@
 package io.mobula.access;
 
-import io.mobula.api.spi.Account;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.system.Account;
 import io.mobula.call.ProjectTokens;
 import io.mobula.call.Token;
 import java.util.Map;

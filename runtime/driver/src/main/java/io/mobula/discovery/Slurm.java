@@ -1,7 +1,7 @@
 package io.mobula.discovery;
 
 import io.mobula.api.CanIgnoreReturnValue;
-import io.mobula.api.spi.SearchPath;
+import io.mobula.api.spi.system.SearchPath;
 import io.mobula.system.CommandFailed;
 import java.io.BufferedReader;
 import java.io.IOException;

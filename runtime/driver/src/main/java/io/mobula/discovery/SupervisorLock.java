@@ -1,6 +1,6 @@
 package io.mobula.discovery;
 
-import io.mobula.api.spi.ProcessLock;
+import io.mobula.api.spi.system.ProcessLock;
 import io.mobula.system.CommandFailed;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.mobula.process;
 
-import io.mobula.api.spi.CudaDevices;
+import io.mobula.api.spi.system.CudaDevices;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.DirectoryChange;

@@ -1,6 +1,6 @@
 package io.mobula.session;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.wire.value.ActorHandleData;
 import java.util.OptionalInt;

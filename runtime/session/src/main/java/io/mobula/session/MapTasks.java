@@ -5,7 +5,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.StreamBuffer;
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.MapBatch;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Failure;

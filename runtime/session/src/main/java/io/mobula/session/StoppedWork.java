@@ -1,6 +1,6 @@
 package io.mobula.session;
 
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.system.LazyLogger;
 import java.time.Duration;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.mobula.api.TaskBuilder;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
 import io.mobula.api.spi.Body;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.owner.Shape.Anywhere;
 import io.mobula.core.owner.TaskOptions;
 import java.time.Duration;

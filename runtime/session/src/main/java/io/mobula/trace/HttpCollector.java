@@ -1,7 +1,7 @@
 package io.mobula.trace;
 
 import io.mobula.api.spi.HttpRoute;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

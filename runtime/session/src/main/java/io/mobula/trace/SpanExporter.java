@@ -1,8 +1,8 @@
 package io.mobula.trace;
 
-import io.mobula.api.spi.RetryAfter;
-import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.spi.TraceSpan;
+import io.mobula.api.spi.rule.RetryAfter;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.system.LazyLogger;
 import io.mobula.system.Threads;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.mobula.sim;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.id.BundleId;
 import io.mobula.core.id.ProcessId;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.core.directory.DirectoryTransitions;
 import io.mobula.core.host.HostTransitions;
 import io.mobula.core.object.RefTransitions;

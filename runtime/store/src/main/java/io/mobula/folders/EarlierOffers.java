@@ -2,7 +2,7 @@ package io.mobula.folders;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.FileOffer;
-import io.mobula.api.spi.UserCache;
+import io.mobula.api.spi.system.UserCache;
 import io.mobula.code.Sha256;
 import io.mobula.folders.proto.KeptProgram;
 import io.mobula.folders.proto.Welcome;

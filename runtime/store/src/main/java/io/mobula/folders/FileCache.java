@@ -3,8 +3,8 @@ package io.mobula.folders;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.IgnoreRules;
-import io.mobula.api.spi.ProcessLock;
-import io.mobula.api.spi.UserCache;
+import io.mobula.api.spi.system.ProcessLock;
+import io.mobula.api.spi.system.UserCache;
 import io.mobula.code.Sha256;
 import io.mobula.probe.LocalProcesses;
 import io.mobula.system.FileTrees;

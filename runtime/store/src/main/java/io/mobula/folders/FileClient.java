@@ -6,7 +6,7 @@ import io.mobula.api.error.JobException;
 import io.mobula.api.spi.CollectedFiles;
 import io.mobula.api.spi.JavaSettings;
 import io.mobula.api.spi.ProgramFiles;
-import io.mobula.api.spi.SubmittedFolder;
+import io.mobula.api.spi.system.SubmittedFolder;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobSource;
 import io.mobula.core.message.Message;

@@ -11,7 +11,7 @@ import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.ProgramFiles;
 import io.mobula.api.spi.ProgramRoot;
 import io.mobula.api.spi.Providers;
-import io.mobula.api.spi.SubmittedFolder;
+import io.mobula.api.spi.system.SubmittedFolder;
 import io.mobula.code.Blob;
 import io.mobula.code.BlobFetcher;
 import io.mobula.code.BlobSource;

@@ -4,9 +4,9 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.ProgramFiles;
-import io.mobula.api.spi.SubmittedFolder;
+import io.mobula.api.spi.system.ProcessTrees;
+import io.mobula.api.spi.system.SubmittedFolder;
 import io.mobula.system.Threads;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

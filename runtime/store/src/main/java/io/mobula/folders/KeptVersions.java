@@ -2,7 +2,7 @@ package io.mobula.folders;
 
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
-import io.mobula.api.spi.PrivateFolder;
+import io.mobula.api.spi.system.PrivateFolder;
 import io.mobula.system.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package io.mobula.folders;
 
-import static io.mobula.api.spi.OpenDescriptors.APPENDS;
-import static io.mobula.api.spi.OpenDescriptors.LOCKS;
-import static io.mobula.api.spi.OpenDescriptors.WRITES;
+import static io.mobula.api.spi.system.OpenDescriptors.APPENDS;
+import static io.mobula.api.spi.system.OpenDescriptors.LOCKS;
+import static io.mobula.api.spi.system.OpenDescriptors.WRITES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.OpenDescriptors;
+import io.mobula.api.spi.system.OpenDescriptors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

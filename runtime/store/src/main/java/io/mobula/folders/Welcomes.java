@@ -2,7 +2,7 @@ package io.mobula.folders;
 
 import io.mobula.api.spi.FileOffer;
 import io.mobula.api.spi.ProgramFiles;
-import io.mobula.api.spi.SubmittedFolder;
+import io.mobula.api.spi.system.SubmittedFolder;
 import io.mobula.folders.proto.Welcome;
 import java.io.IOException;
 import java.nio.file.Path;

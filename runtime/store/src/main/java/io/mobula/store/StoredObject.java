@@ -1,6 +1,6 @@
 package io.mobula.store;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.core.id.CopyKey;
 import io.mobula.store.memory.Block;
 import io.mobula.store.spill.SpillRecord;

@@ -1,6 +1,6 @@
 package io.mobula.store;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.List;
 
 /** The state tables of this package, for the tests that check all tables. */

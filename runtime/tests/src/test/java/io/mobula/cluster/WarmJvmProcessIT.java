@@ -54,7 +54,7 @@ class WarmJvmProcessIT {
                         }).join();
                         case "hook" -> {
                             var last = CompletableFuture.runAsync(() -> IO.println("daemon"), CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS));
-                            io.mobula.api.spi.ShutdownTask.register("test", java.time.Duration.ofMinutes(1), () -> { last.join(); IO.println("hook"); });
+                            io.mobula.api.spi.system.ShutdownTask.register("test", java.time.Duration.ofMinutes(1), () -> { last.join(); IO.println("hook"); });
                         }
                         case "daemon" -> Thread.ofPlatform().name("left").daemon().start(Probe::forever);
                         case "virtual" -> Thread.startVirtualThread(Probe::forever);
@@ -66,7 +66,7 @@ class WarmJvmProcessIT {
                         default -> {}
                     }
                 }
-                static void hook() { io.mobula.api.spi.ShutdownTask.register("test", java.time.Duration.ofMinutes(1), () -> IO.println("hook")); }
+                static void hook() { io.mobula.api.spi.system.ShutdownTask.register("test", java.time.Duration.ofMinutes(1), () -> IO.println("hook")); }
                 static void forever() { while (true) LockSupport.park(); }
             }
             """;

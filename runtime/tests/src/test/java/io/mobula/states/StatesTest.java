@@ -2,7 +2,7 @@ package io.mobula.states;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.core.directory.DirectoryTransitions;
 import io.mobula.core.host.HostTransitions;
 import io.mobula.core.object.RefTransitions;

@@ -1,7 +1,7 @@
 package io.mobula.code;
 
-import io.mobula.api.spi.Exits;
 import io.mobula.api.spi.SystemResources;
+import io.mobula.api.spi.system.Exits;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;

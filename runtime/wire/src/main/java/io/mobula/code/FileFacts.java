@@ -1,7 +1,7 @@
 package io.mobula.code;
 
 import io.mobula.api.spi.FileStamp;
-import io.mobula.api.spi.UserCache;
+import io.mobula.api.spi.system.UserCache;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

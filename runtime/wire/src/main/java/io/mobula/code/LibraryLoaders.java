@@ -1,7 +1,7 @@
 package io.mobula.code;
 
 import io.mobula.api.spi.MobulaModule;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

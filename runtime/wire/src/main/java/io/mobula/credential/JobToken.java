@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.error.ConnectionException;
 import io.mobula.api.error.ErrorCode;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

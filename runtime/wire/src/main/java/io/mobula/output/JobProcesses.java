@@ -1,6 +1,6 @@
 package io.mobula.output;
 
-import io.mobula.api.spi.ProcessTrees;
+import io.mobula.api.spi.system.ProcessTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.mobula.controlapi.definitions;
 
-import io.mobula.api.spi.CommandOutcome;
+import io.mobula.api.spi.command.CommandOutcome;
 import io.mobula.cli.OutcomeJson;
 import io.mobula.report.Job;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.mobula.controlapi.metrics;
 
 import io.micrometer.registry.otlp.OtlpMetricsSender;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.trace.HttpCollector;
 import java.io.IOException;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.mobula.python.flow;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.python.PythonValue;
 import io.mobula.python.serve.ModelValue;
 import io.mobula.python.serve.PythonEntries;

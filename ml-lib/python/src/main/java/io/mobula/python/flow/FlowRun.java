@@ -1,6 +1,6 @@
 package io.mobula.python.flow;
 
-import io.mobula.api.spi.OutputTap;
+import io.mobula.api.spi.system.OutputTap;
 import io.mobula.python.PythonException;
 import io.mobula.python.values.Received;
 import io.mobula.python.worker.PythonWorker;

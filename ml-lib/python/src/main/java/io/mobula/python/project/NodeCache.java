@@ -2,9 +2,9 @@ package io.mobula.python.project;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import io.mobula.api.spi.ProcessLock;
 import io.mobula.api.spi.ThisProgram;
-import io.mobula.api.spi.UserCache;
+import io.mobula.api.spi.system.ProcessLock;
+import io.mobula.api.spi.system.UserCache;
 import io.mobula.run.log.HashInput;
 import io.mobula.workflow.folder.LocalFiles;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.mobula.python.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.ProcessVariables;
-import io.mobula.api.spi.SearchPath;
+import io.mobula.api.spi.system.ProcessVariables;
+import io.mobula.api.spi.system.SearchPath;
 import io.mobula.python.PythonException;
 import io.mobula.run.host.ProcessGroup;
 import java.io.IOException;

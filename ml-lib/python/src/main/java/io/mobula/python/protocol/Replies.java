@@ -2,7 +2,7 @@ package io.mobula.python.protocol;
 
 import io.mobula.api.error.CodedException;
 import io.mobula.api.error.TaskFailedException;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.python.remote.RaisedException;
 import io.mobula.python.values.Received;
 import io.mobula.python.values.Value;

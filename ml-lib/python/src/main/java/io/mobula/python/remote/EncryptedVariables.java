@@ -2,8 +2,8 @@ package io.mobula.python.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.system.ProcessVariables;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;

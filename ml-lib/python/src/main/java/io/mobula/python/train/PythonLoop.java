@@ -1,6 +1,6 @@
 package io.mobula.python.train;
 
-import io.mobula.api.spi.Sigterm;
+import io.mobula.api.spi.system.Sigterm;
 import io.mobula.python.PythonValue;
 import io.mobula.python.project.ProjectSource;
 import io.mobula.python.worker.PythonWorker;

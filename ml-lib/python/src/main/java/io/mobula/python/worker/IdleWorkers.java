@@ -1,6 +1,6 @@
 package io.mobula.python.worker;
 
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package io.mobula.python.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.python.project.Launch;
 import io.mobula.python.protocol.MessageSocket;
 import io.mobula.run.host.LastingFolder;

@@ -1,8 +1,8 @@
 package io.mobula.python.worker;
 
 import io.mobula.api.Gpus;
-import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.Providers;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.python.PythonException;
 import io.mobula.python.project.Launch;
 import io.mobula.python.project.NodeView;

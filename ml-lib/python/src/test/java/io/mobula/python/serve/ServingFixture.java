@@ -1,7 +1,7 @@
 package io.mobula.python.serve;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.python.SessionFixture;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeCommand;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.OutputTap;
+import io.mobula.api.spi.system.OutputTap;
 import io.mobula.python.Python;
 import io.mobula.python.PythonException;
 import io.mobula.python.protocol.Asks;

@@ -1,8 +1,8 @@
 package io.mobula.run.cli;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
 import io.mobula.api.spi.SimilarWord;
+import io.mobula.api.spi.command.CommandProvider;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;

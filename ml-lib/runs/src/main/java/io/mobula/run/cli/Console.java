@@ -1,8 +1,8 @@
 package io.mobula.run.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.record.DryStart;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.mobula.run.exec;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 
 /** The debugger in which {@code mobula runs debug} runs a body. */
 public enum Debugger {

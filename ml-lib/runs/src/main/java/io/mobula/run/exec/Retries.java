@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.mobula.api.Retry;
 import io.mobula.api.error.ValueException;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.run.log.Failure;
 import java.time.Duration;
 import java.util.List;

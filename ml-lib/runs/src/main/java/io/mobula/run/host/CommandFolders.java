@@ -1,6 +1,6 @@
 package io.mobula.run.host;
 
-import io.mobula.api.spi.ProcessTrees;
+import io.mobula.api.spi.system.ProcessTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,6 +1,6 @@
 package io.mobula.run.host;
 
-import io.mobula.api.spi.UserCache;
+import io.mobula.api.spi.system.UserCache;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.FileChannel;

@@ -2,8 +2,8 @@ package io.mobula.run.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.ShellWords;
+import io.mobula.api.spi.system.ProcessTrees;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -3,7 +3,7 @@ package io.mobula.run.host;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.api.spi.ProcessTrees;
+import io.mobula.api.spi.system.ProcessTrees;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;

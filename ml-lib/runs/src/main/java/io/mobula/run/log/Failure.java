@@ -2,7 +2,7 @@ package io.mobula.run.log;
 
 import io.mobula.api.spi.AddedField;
 import io.mobula.api.spi.RetryAdvice;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.run.record.Field;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.mobula.run.log;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.run.record.Field;
 import io.mobula.run.record.StoredRecord;
 import java.util.Map;

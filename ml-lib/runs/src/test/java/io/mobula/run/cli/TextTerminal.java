@@ -1,7 +1,7 @@
 package io.mobula.run.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import java.io.PrintWriter;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.mobula.serve.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.DeploymentList;
+import io.mobula.api.spi.command.DeploymentList;
 import io.mobula.serve.Serve;
 import io.mobula.serve.ServeStatus.DeploymentStatus;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.mobula.serve.core;
 
-import io.mobula.api.spi.RestartBackoff;
+import io.mobula.api.spi.rule.RestartBackoff;
 import java.time.Duration;
 
 /** The stored form of the {@link RestartBackoff} of a deployment's replicas. */

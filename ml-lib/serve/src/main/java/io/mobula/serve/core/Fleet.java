@@ -1,6 +1,6 @@
 package io.mobula.serve.core;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.serve.core.FleetEffect.Forget;
 import io.mobula.serve.core.FleetEffect.Publish;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.mobula.serve.core;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.Map;
 import java.util.Set;
 

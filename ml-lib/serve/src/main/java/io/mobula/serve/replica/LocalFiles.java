@@ -1,6 +1,6 @@
 package io.mobula.serve.replica;
 
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.run.host.LastingFolder;
 import java.io.IOException;
 import java.nio.file.Files;

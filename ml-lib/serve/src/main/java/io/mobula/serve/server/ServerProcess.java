@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Gpus;
 import io.mobula.api.spi.MaskedStream;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.run.host.ByteTail;
 import io.mobula.run.host.ProcessGroup;
 import io.mobula.serve.replica.RunningFactory;

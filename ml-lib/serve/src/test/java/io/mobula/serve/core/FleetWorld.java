@@ -3,7 +3,7 @@ package io.mobula.serve.core;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.serve.core.DeploymentState.Plan;
 import io.mobula.serve.core.FleetEffect.Settlement;
 import io.mobula.serve.core.FleetEvent.End;

@@ -1,6 +1,6 @@
 package io.mobula.serve.core;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.List;
 
 /** The state transition tables of this package, for the test that checks the tables of all packages. */

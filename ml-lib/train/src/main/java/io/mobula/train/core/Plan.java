@@ -1,6 +1,6 @@
 package io.mobula.train.core;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 
 /**
  * The settings of a training run that its decisions need: the kind of group, restarts and time limits.

@@ -1,6 +1,6 @@
 package io.mobula.train.core;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.train.core.TrainEvent.Content;
 import io.mobula.train.core.TrainState.History;
 import io.mobula.train.core.TrainState.Phase;

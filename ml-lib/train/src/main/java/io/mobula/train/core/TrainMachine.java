@@ -1,7 +1,7 @@
 package io.mobula.train.core;
 
-import io.mobula.api.spi.Step;
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Step;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.train.core.TrainState.History;
 import java.util.Collections;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.mobula.train.group;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.resource.Strategy;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.train.Progress;
 import io.mobula.train.Trainer;
 import io.mobula.train.checkpoint.CheckpointFormat;

@@ -1,6 +1,6 @@
 package io.mobula.train.view;
 
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.train.Progress;
 import io.mobula.train.Trainer;
 import io.mobula.train.checkpoint.Checkpoints;

@@ -3,8 +3,8 @@ package io.mobula.train.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.RetryRule;
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.RetryRule;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.train.core.Failure.Kind;
 import io.mobula.train.core.Failure.Remedy;
 import io.mobula.train.core.TrainEvent.Content;

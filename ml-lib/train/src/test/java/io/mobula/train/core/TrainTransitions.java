@@ -1,6 +1,6 @@
 package io.mobula.train.core;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.List;
 
 /** Gives the transitions of this package to the test that checks those of all packages. */

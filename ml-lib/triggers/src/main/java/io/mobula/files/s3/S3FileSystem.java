@@ -2,7 +2,7 @@ package io.mobula.files.s3;
 
 import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.files.FileEntry;
 import io.mobula.files.FileSystem;
 import io.mobula.files.Location;

@@ -1,8 +1,8 @@
 package io.mobula.files.s3;
 
 import io.mobula.api.spi.HttpRoute;
-import io.mobula.api.spi.RetryAfter;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryAfter;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.files.s3.S3Server.Keys;
 import java.io.IOException;
 import java.io.InputStream;

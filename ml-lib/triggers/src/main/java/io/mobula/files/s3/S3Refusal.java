@@ -1,7 +1,7 @@
 package io.mobula.files.s3;
 
-import io.mobula.api.spi.RetryAfter;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.files.s3.S3Server.Keys;
 import java.io.IOException;
 import java.net.http.HttpHeaders;

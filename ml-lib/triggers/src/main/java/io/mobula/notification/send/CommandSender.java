@@ -2,10 +2,10 @@ package io.mobula.notification.send;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.Account;
 import io.mobula.api.spi.HttpRoute;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.system.Account;
 import io.mobula.notification.log.Notice;
 import io.mobula.notification.log.Target;
 import io.mobula.run.host.ByteTail;

@@ -3,7 +3,7 @@ package io.mobula.notification.send;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.spi.HttpRoute;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.notification.log.Target;
 import java.io.IOException;
 import java.io.InputStream;

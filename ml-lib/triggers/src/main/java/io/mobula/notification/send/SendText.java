@@ -3,7 +3,7 @@ package io.mobula.notification.send;
 import io.mobula.api.Action;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RetryAdvice;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.notification.log.Target;
 import io.mobula.workflow.StepContext;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.mobula.notification.send;
 
 import io.mobula.api.Secrets;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.spi.Account;
 import io.mobula.api.spi.PrintableText;
+import io.mobula.api.spi.system.Account;
 import io.mobula.notification.log.Target;
 import io.mobula.run.RunClient;
 import io.mobula.run.log.ShortText;

@@ -2,8 +2,8 @@ package io.mobula.trigger.exec;
 
 import io.mobula.api.Secrets;
 import io.mobula.api.error.ValueException;
-import io.mobula.api.spi.RetryAfter;
 import io.mobula.api.spi.Transaction;
+import io.mobula.api.spi.rule.RetryAfter;
 import io.mobula.run.RunClient;
 import io.mobula.run.duty.Wake;
 import io.mobula.run.log.StoredCause;

@@ -1,6 +1,6 @@
 package io.mobula.trigger.files;
 
-import io.mobula.api.spi.OpenDescriptors;
+import io.mobula.api.spi.system.OpenDescriptors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

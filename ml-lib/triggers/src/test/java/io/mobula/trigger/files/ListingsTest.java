@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.RetryAfter;
+import io.mobula.api.spi.rule.RetryAfter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

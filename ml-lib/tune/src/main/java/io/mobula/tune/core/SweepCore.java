@@ -1,6 +1,6 @@
 package io.mobula.tune.core;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 
 /** Makes all decisions of a sweep: which trials start, continue, pause and stop. */
 public final class SweepCore {

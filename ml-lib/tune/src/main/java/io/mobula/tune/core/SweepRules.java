@@ -1,6 +1,6 @@
 package io.mobula.tune.core;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 
 /**
  * The settings of a sweep.

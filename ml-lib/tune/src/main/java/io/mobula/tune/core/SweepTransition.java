@@ -1,7 +1,7 @@
 package io.mobula.tune.core;
 
-import io.mobula.api.spi.RetryRule;
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.RetryRule;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.tune.core.Phase.WaitMode;
 import java.util.ArrayList;
 import java.util.List;

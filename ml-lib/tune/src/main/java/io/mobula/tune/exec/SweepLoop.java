@@ -1,6 +1,6 @@
 package io.mobula.tune.exec;
 
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.train.group.Drains;
 import io.mobula.tune.SavedFolder;
 import io.mobula.tune.SweepEvent;

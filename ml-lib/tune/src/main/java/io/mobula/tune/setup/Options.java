@@ -3,7 +3,7 @@ package io.mobula.tune.setup;
 import io.mobula.api.Fn;
 import io.mobula.api.Retry;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.tune.Display;
 import io.mobula.tune.Observation;
 import io.mobula.tune.Scheduler;

@@ -1,7 +1,7 @@
 package io.mobula.tune.view;
 
 import io.mobula.api.error.WaitInterruptedException;
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.tune.Display;
 import io.mobula.tune.Result;
 import io.mobula.tune.Results;

@@ -3,7 +3,7 @@ package io.mobula.tune.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 

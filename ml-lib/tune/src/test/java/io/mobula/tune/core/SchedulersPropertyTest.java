@@ -3,7 +3,7 @@ package io.mobula.tune.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.tune.Scheduler;
 import io.mobula.tune.core.SweepGame.World;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.mobula.tune.core;
 import static io.mobula.tune.core.SweepGame.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.tune.core.Pruning.Pace;
 import io.mobula.tune.core.SweepGame.World;
 import java.util.HashSet;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.RetryRule;
-import io.mobula.api.spi.Step;
+import io.mobula.api.spi.rule.RetryRule;
+import io.mobula.api.spi.rule.Step;
 import io.mobula.tune.Scheduler;
 import io.mobula.tune.Standing;
 import io.mobula.tune.Standings;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.mobula.api.ConnectOptions;
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.record.DryStart;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.workflow.Asset;

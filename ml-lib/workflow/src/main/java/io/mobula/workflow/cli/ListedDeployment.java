@@ -3,7 +3,7 @@ package io.mobula.workflow.cli;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.MobulaException;
-import io.mobula.api.spi.DeploymentList;
+import io.mobula.api.spi.command.DeploymentList;
 import io.mobula.run.cli.Console;
 import java.util.List;
 import java.util.ServiceLoader;

@@ -4,7 +4,7 @@ import io.mobula.api.Gpus;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.Resources;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.OffNodeBody;
 import io.mobula.run.host.ProcessGroup;

@@ -1,7 +1,7 @@
 package io.mobula.workflow.container;
 
-import io.mobula.api.spi.SearchPath;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.system.SearchPath;
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.mobula.workflow.container;
 
-import io.mobula.api.spi.ProcessVariables;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.log.Digests;
 import io.mobula.run.log.HashInput;

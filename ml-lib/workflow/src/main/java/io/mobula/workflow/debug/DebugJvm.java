@@ -2,7 +2,7 @@ package io.mobula.workflow.debug;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.run.core.AttemptId;
 import java.io.File;
 import java.io.IOException;

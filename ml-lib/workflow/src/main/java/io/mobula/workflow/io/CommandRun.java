@@ -3,8 +3,8 @@ package io.mobula.workflow.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.mobula.api.Gpus;
-import io.mobula.api.spi.ProcessVariables;
-import io.mobula.api.spi.Sigterm;
+import io.mobula.api.spi.system.ProcessVariables;
+import io.mobula.api.spi.system.Sigterm;
 import io.mobula.run.host.ArtifactTracker;
 import io.mobula.run.host.KeptFolders;
 import io.mobula.run.host.ProcessGroup;

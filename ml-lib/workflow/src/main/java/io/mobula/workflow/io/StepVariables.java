@@ -2,9 +2,9 @@ package io.mobula.workflow.io;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.Secret;
-import io.mobula.api.spi.ProcessVariables;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.system.ProcessVariables;
 import io.mobula.workflow.StepContext;
 import io.mobula.workflow.catalog.StepLocations;
 import java.io.IOException;

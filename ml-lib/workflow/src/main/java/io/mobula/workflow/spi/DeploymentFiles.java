@@ -1,7 +1,7 @@
 package io.mobula.workflow.spi;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

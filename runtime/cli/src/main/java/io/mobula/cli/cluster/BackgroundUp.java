@@ -1,7 +1,7 @@
 package io.mobula.cli.cluster;
 
-import io.mobula.api.spi.ProcessTrees;
-import io.mobula.api.spi.SearchPath;
+import io.mobula.api.spi.system.ProcessTrees;
+import io.mobula.api.spi.system.SearchPath;
 import io.mobula.cli.text.Console;
 import io.mobula.discovery.ClusterFiles;
 import io.mobula.discovery.SupervisorLock;

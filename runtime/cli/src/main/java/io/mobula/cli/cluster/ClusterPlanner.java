@@ -1,7 +1,7 @@
 package io.mobula.cli.cluster;
 
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.api.spi.PrivateFolder;
+import io.mobula.api.spi.system.PrivateFolder;
 import io.mobula.cli.cluster.NodePlan.Ports;
 import io.mobula.cli.cluster.NodePlan.Share;
 import io.mobula.config.ConfigSources;

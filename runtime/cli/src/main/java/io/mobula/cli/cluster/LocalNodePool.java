@@ -3,7 +3,7 @@ package io.mobula.cli.cluster;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.NodeProvider;
 import io.mobula.api.resource.Resources;
-import io.mobula.api.spi.ProcessLock;
+import io.mobula.api.spi.system.ProcessLock;
 import io.mobula.cli.certificate.Certificates;
 import io.mobula.cli.certificate.NodeSubject;
 import io.mobula.config.ConfigSources;

@@ -1,6 +1,6 @@
 package io.mobula.cli.cluster;
 
-import io.mobula.api.spi.RestartBackoff;
+import io.mobula.api.spi.rule.RestartBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

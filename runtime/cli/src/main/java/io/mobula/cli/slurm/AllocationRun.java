@@ -1,7 +1,7 @@
 package io.mobula.cli.slurm;
 
-import io.mobula.api.spi.ProcessTrees;
 import io.mobula.api.spi.ShellWords;
+import io.mobula.api.spi.system.ProcessTrees;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.ClusterRun;
 import io.mobula.cli.cluster.NodeGroup;

@@ -1,6 +1,6 @@
 package io.mobula.core.host;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.Message;

@@ -1,6 +1,6 @@
 package io.mobula.core.object;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import io.mobula.core.id.RefKey;
 import java.util.EnumSet;
 import java.util.HashSet;

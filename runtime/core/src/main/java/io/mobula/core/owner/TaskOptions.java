@@ -1,6 +1,6 @@
 package io.mobula.core.owner;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.message.Lifetime;
 import io.mobula.core.message.Precedence;
 

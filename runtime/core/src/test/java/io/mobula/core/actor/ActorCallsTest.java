@@ -2,7 +2,7 @@ package io.mobula.core.actor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.id.ActorId;

@@ -1,6 +1,6 @@
 package io.mobula.core.directory;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.List;
 
 /** Makes this package's tables of state transitions visible to the tests that check every table. */

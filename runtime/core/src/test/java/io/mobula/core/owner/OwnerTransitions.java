@@ -1,6 +1,6 @@
 package io.mobula.core.owner;
 
-import io.mobula.api.spi.Transitions;
+import io.mobula.api.spi.rule.Transitions;
 import java.util.List;
 
 /** Makes the tables of state transitions in this package visible to the tests that look at every table. */

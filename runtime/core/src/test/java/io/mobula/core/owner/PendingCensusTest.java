@@ -3,7 +3,7 @@ package io.mobula.core.owner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.message.Failure;
 import io.mobula.core.owner.PendingCensus.Group;
 import io.mobula.core.owner.PendingCensus.Phase;

@@ -2,7 +2,7 @@ package io.mobula.core.owner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.message.Message;
 import org.junit.jupiter.api.Test;
 

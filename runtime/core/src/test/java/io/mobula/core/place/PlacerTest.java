@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.mobula.api.ObjectId;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.Draining;
 import io.mobula.core.directory.ActorRecord;

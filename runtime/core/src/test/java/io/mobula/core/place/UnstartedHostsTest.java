@@ -2,7 +2,7 @@ package io.mobula.core.place;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.id.ProcessId;
 import io.mobula.core.id.TaskId;

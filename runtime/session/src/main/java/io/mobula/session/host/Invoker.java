@@ -4,7 +4,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.LostProcess;
 import io.mobula.api.spi.PrintableError;
 import io.mobula.api.spi.SecretMask;
-import io.mobula.api.spi.Sigterm;
+import io.mobula.api.spi.system.Sigterm;
 import io.mobula.core.host.HostEvent;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.id.RefKey;

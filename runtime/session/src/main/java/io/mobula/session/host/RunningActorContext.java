@@ -2,7 +2,7 @@ package io.mobula.session.host;
 
 import io.mobula.api.ActorContext;
 import io.mobula.api.ActorHandle;
-import io.mobula.api.spi.ActorMove;
+import io.mobula.api.spi.system.ActorMove;
 import io.mobula.core.host.HostEvent;
 import io.mobula.session.ActorHold;
 import io.mobula.session.ActorRef;

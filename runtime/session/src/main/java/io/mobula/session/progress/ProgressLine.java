@@ -1,7 +1,7 @@
 package io.mobula.session.progress;
 
-import io.mobula.api.spi.ShutdownTask;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.process.Timers;
 import io.mobula.system.Threads;
 import java.io.FileNotFoundException;

@@ -2,8 +2,8 @@ package io.mobula.session.value;
 
 import io.mobula.api.spi.Body;
 import io.mobula.api.spi.BodyCode;
-import io.mobula.api.spi.RetryRule;
 import io.mobula.api.spi.ThisProgram;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.Creation;
 import io.mobula.core.host.HostedTask;
 import io.mobula.core.message.Failure;

@@ -1,6 +1,6 @@
 package io.mobula.sim.scale;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.directory.DirectoryRequest;
 import io.mobula.core.host.HostEvent;

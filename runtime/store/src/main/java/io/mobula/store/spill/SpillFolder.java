@@ -1,6 +1,6 @@
 package io.mobula.store.spill;
 
-import io.mobula.api.spi.PrivateFolder;
+import io.mobula.api.spi.system.PrivateFolder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

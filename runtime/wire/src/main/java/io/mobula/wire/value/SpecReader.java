@@ -1,7 +1,7 @@
 package io.mobula.wire.value;
 
 import io.mobula.api.ObjectId;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.ActorId;

@@ -1,6 +1,6 @@
 package io.mobula.wire.value;
 
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.ProcessId;

@@ -11,7 +11,7 @@ import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.ValueException;
 import io.mobula.api.resource.PlacementGroup;
-import io.mobula.api.spi.RetryRule;
+import io.mobula.api.spi.rule.RetryRule;
 import io.mobula.core.directory.ActorSpec;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.id.ActorId;

@@ -1,6 +1,6 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.CommandProvider;
+import io.mobula.api.spi.command.CommandProvider;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.Transaction;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.log.Claim;
 import io.mobula.workflow.spi.DeploymentFiles;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.mobula.workflow.file.cli;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.PrintableText;
-import io.mobula.api.spi.ShutdownTask;
+import io.mobula.api.spi.system.ShutdownTask;
 import io.mobula.run.RunClient;
 import io.mobula.run.cli.Console;
 import io.mobula.run.log.RunStore;

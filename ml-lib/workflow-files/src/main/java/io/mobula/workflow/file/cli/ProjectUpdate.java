@@ -1,7 +1,7 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.ProjectName;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.run.log.Claim;
 import io.mobula.workflow.file.folder.Places;
 import io.mobula.workflow.spi.DeploymentFiles;

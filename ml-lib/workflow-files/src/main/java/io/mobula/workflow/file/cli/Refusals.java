@@ -1,6 +1,6 @@
 package io.mobula.workflow.file.cli;
 
-import io.mobula.api.spi.CommandOutcome;
+import io.mobula.api.spi.command.CommandOutcome;
 import io.mobula.run.cli.Console;
 import io.mobula.workflow.file.WorkflowFileException;
 import io.mobula.yaml.Mistake;

@@ -2,9 +2,9 @@ package io.mobula.workflow.file.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.MaskedStream;
 import io.mobula.api.spi.SecretMask;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.workflow.Content;
 import io.mobula.workflow.HttpCall;
 import io.mobula.workflow.file.expression.Data;

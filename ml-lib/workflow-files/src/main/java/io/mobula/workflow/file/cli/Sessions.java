@@ -1,10 +1,10 @@
 package io.mobula.workflow.file.cli;
 
 import io.mobula.api.Mobula;
-import io.mobula.api.spi.CommandProvider;
 import io.mobula.api.spi.Project;
 import io.mobula.api.spi.ProjectName;
 import io.mobula.api.spi.RunStorage;
+import io.mobula.api.spi.command.CommandProvider;
 import io.mobula.workflow.file.loaded.FileJars;
 import io.mobula.workflow.spi.DeploymentFiles;
 import java.util.HashMap;
