@@ -11,6 +11,7 @@ import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.replica.ReplicaVariables;
 import io.mobula.serve.server.ServerPlan;
 import io.mobula.serve.spi.ProcessOwner;
+import io.mobula.serve.util.FunctionCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

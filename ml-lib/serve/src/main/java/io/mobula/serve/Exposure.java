@@ -3,6 +3,7 @@ package io.mobula.serve;
 import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.serve.routing.ListenHosts;
+import io.mobula.serve.util.RetriedCalls;
 import io.mobula.serve.util.Waits;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.reads.LoadedFiles;
+import io.mobula.serve.util.RetriedCalls;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -6,6 +6,7 @@ import io.mobula.api.Mobula;
 import io.mobula.api.ObjectRef;
 import io.mobula.api.Restorable;
 import io.mobula.api.spi.Unlisted;
+import io.mobula.serve.util.RetriedCalls;
 import io.mobula.workflow.container.PinnedImage;
 import java.io.IOException;
 import java.util.Optional;

@@ -17,6 +17,7 @@ import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.http.HttpListener;
 import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.serve.routing.ListenHosts;
+import io.mobula.serve.util.RetriedCalls;
 import io.mobula.serve.util.RunningActor;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,6 +4,7 @@ import io.mobula.api.ActorHandle;
 import io.mobula.api.Mobula;
 import io.mobula.api.error.MobulaException;
 import io.mobula.serve.http.HttpLimits;
+import io.mobula.serve.util.RetriedCalls;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

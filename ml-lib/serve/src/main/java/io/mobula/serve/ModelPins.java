@@ -6,6 +6,7 @@ import io.mobula.api.error.MobulaException;
 import io.mobula.api.spi.RunStorage;
 import io.mobula.run.asset.ModelStore;
 import io.mobula.run.record.RecordJournal;
+import io.mobula.serve.util.RetriedCalls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import io.mobula.serve.core.HealthLimits;
 import io.mobula.serve.core.Vitals;
 import io.mobula.serve.http.Answer;
 import io.mobula.serve.http.RouteRequest;
+import io.mobula.serve.monitor.ReplicaTraffic;
 import io.mobula.serve.monitor.RequestCounts;
 import io.mobula.serve.openai.TokenFigures;
 import io.mobula.serve.openapi.OpenApiDocument;

@@ -15,6 +15,7 @@ import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.PendingRequest;
 import io.mobula.serve.routing.RequestCipher;
 import io.mobula.serve.routing.SubmittedRequest;
+import io.mobula.serve.util.RetriedCalls;
 import io.mobula.serve.util.Waits;
 import io.mobula.workflow.CodeTask;
 import io.mobula.workflow.Steps;

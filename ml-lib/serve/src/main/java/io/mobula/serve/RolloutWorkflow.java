@@ -13,6 +13,7 @@ import io.mobula.run.log.RunStore;
 import io.mobula.run.record.RecordJournal;
 import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.FleetEffect.Reason;
+import io.mobula.serve.util.RetriedCalls;
 import io.mobula.workflow.CodeTask;
 import io.mobula.workflow.Signal;
 import io.mobula.workflow.StepContext;

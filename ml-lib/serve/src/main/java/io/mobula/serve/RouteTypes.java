@@ -1,6 +1,7 @@
 package io.mobula.serve;
 
 import io.mobula.serve.openapi.JavaRoute;
+import io.mobula.serve.replica.ForeignAnnotations;
 import io.mobula.serve.replica.Json;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;

@@ -15,6 +15,8 @@ import io.mobula.serve.core.RoutingKey;
 import io.mobula.serve.routing.Demands;
 import io.mobula.serve.routing.KeyRule;
 import io.mobula.serve.routing.PendingRequest;
+import io.mobula.serve.routing.RoutedRef;
+import io.mobula.serve.util.RetriedCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

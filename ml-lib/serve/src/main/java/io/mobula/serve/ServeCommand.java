@@ -9,6 +9,7 @@ import io.mobula.serve.cli.ServeActions;
 import io.mobula.serve.monitor.DeploymentDetails;
 import io.mobula.serve.monitor.RolloutDetails;
 import io.mobula.serve.routing.ListenHosts;
+import io.mobula.serve.util.RetriedCalls;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

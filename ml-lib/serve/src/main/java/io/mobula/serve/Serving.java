@@ -16,6 +16,8 @@ import io.mobula.serve.http.HttpLimits;
 import io.mobula.serve.monitor.ServeMonitor;
 import io.mobula.serve.routing.ListenHosts;
 import io.mobula.serve.util.Arguments;
+import io.mobula.serve.util.FunctionCheck;
+import io.mobula.serve.util.RetriedCalls;
 import io.mobula.serve.util.Waits;
 import io.mobula.workflow.StepContext;
 import java.io.Serializable;

@@ -8,6 +8,7 @@ import io.mobula.serve.ServeException.Code;
 import io.mobula.serve.core.DeploymentState;
 import io.mobula.serve.core.FleetEffect.Reason;
 import io.mobula.serve.core.Split;
+import io.mobula.serve.util.RetriedCalls;
 import java.util.Optional;
 
 /** Asks the controller for promotions and rollbacks, and waits for their results and for those of deploys. Each method returns the version of a routing table that contains the change. */

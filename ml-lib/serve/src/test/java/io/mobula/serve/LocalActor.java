@@ -19,6 +19,7 @@ import io.mobula.api.error.TaskTimedOutException;
 import io.mobula.api.resource.Bytes;
 import io.mobula.api.resource.PlacementGroup;
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.routing.RoutedRef;
 import io.mobula.serve.util.Errors;
 import java.time.Duration;
 import java.util.List;

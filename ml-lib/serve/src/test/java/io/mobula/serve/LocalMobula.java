@@ -16,6 +16,7 @@ import io.mobula.api.StreamTask;
 import io.mobula.api.Task;
 import io.mobula.api.TaskBuilder;
 import io.mobula.api.resource.Resources;
+import io.mobula.serve.routing.RoutedRef;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

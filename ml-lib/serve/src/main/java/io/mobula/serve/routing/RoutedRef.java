@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.routing;
 
 import io.mobula.api.CancelMode;
 import io.mobula.api.Explanation;
@@ -26,8 +26,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The ref to the result of a call through a {@link Handle}. The result may come from any replica. Only valid in the process of the caller. */
-final class RoutedRef<T extends @Nullable Object> implements ObjectRef<T> {
+/** The ref to the result of a call through a {@link io.mobula.serve.Handle}. The result may come from any replica. Only valid in the process of the caller. */
+public final class RoutedRef<T extends @Nullable Object> implements ObjectRef<T> {
     private final CompletableFuture<T> answer;
     private final BooleanSupplier cancel;
     private final Mobula mobula;
@@ -35,7 +35,7 @@ final class RoutedRef<T extends @Nullable Object> implements ObjectRef<T> {
             ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong());
 
     /** @param cancel cancels the request; returns false if it has already ended */
-    RoutedRef(CompletableFuture<T> answer, BooleanSupplier cancel, Mobula mobula) {
+    public RoutedRef(CompletableFuture<T> answer, BooleanSupplier cancel, Mobula mobula) {
         this.answer = answer;
         this.cancel = cancel;
         this.mobula = mobula;

@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.util;
 
 import io.mobula.api.ObjectRef;
 import io.mobula.api.error.ActorUnavailableException;
@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Repeats calls to an actor while it moves to another node. Only for calls that may run twice. */
-final class RetriedCalls {
+public final class RetriedCalls {
     /** Time that an actor may take to restart on another node. */
     private static final long PATIENCE_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -15,7 +15,7 @@ final class RetriedCalls {
     private RetriedCalls() {}
 
     /** Returns the answer to a call. While the actor is unavailable, the call is repeated, for up to 30 seconds. */
-    static <R> R get(Supplier<ObjectRef<R>> question) {
+    public static <R> R get(Supplier<ObjectRef<R>> question) {
         long end = System.nanoTime() + PATIENCE_NANOS;
         while (true) {
             try {

@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.util;
 
 import io.mobula.workflow.folder.UploadDescription;
 import java.io.IOException;
@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Refuses a file or folder of a deployment if an upload has left it out as ignored. */
-final class IgnoredFiles {
+public final class IgnoredFiles {
     private IgnoredFiles() {}
 
     /** @param file an absolute path, which need not be in an upload */
-    static void requireUploaded(String deployment, Path file) {
+    public static void requireUploaded(String deployment, Path file) {
         if (Files.exists(file)) return;
         for (Path top = file; top != null; top = top.getParent())
             for (Path ignored : missingIn(top))

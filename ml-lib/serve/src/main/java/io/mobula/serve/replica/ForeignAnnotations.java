@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.replica;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedArrayType;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses the annotations with which other web frameworks check a request or fill a parameter, such as {@code @Size},
  * {@code @RolesAllowed} and {@code @RequestHeader}. A route would ignore them, and so let in what they keep out.
  */
-final class ForeignAnnotations {
+public final class ForeignAnnotations {
     /** An annotation that has one of these counts too, as {@code @Size} has {@code @Constraint}. */
     private static final Set<String> NAMES = Set.of(
             "jakarta.validation.Constraint",
@@ -44,12 +44,12 @@ final class ForeignAnnotations {
         this.route = route;
     }
 
-    static boolean areKnownTo(ClassLoader loader) {
+    public static boolean areKnownTo(ClassLoader loader) {
         return NAMES.stream().anyMatch(name -> loader.getResource(name.replace('.', '/') + ".class") != null);
     }
 
     /** Throws {@code IllegalArgumentException} if the input, a type of its fields, or the route's method has one. */
-    static void check(String route, Class<?> input, Optional<Method> method) {
+    public static void check(String route, Class<?> input, Optional<Method> method) {
         var check = new ForeignAnnotations(route);
         check.input(input);
         method.ifPresent(check::method);

@@ -1,4 +1,4 @@
-package io.mobula.serve;
+package io.mobula.serve.util;
 
 import io.mobula.api.Mobula;
 import io.mobula.api.error.CaptureException;
@@ -11,15 +11,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks a factory or a route for static fields whose values differ on the nodes. Sessions check the
- * bodies of tasks by themselves, but they see a {@link Blueprint} only as data.
+ * bodies of tasks by themselves, but they see a {@link io.mobula.serve.Blueprint} only as data.
  */
-final class FunctionCheck {
+public final class FunctionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(FunctionCheck.class);
 
     private FunctionCheck() {}
 
     /** Throws {@link CaptureException} if the program has changed such a field. Warns if only its code suggests that. */
-    static void check(Mobula mobula, Serializable function) {
+    public static void check(Mobula mobula, Serializable function) {
         Body body = Body.of(function);
         if (isEmbedded(mobula) && usesStatics(body)) refuseIfStrict(mobula, function);
         if (StaticState.mayBeSent(body.code().owner()))
@@ -27,7 +27,7 @@ final class FunctionCheck {
         StaticState.warnOnce(body, LOG::warn);
     }
 
-    static boolean isEmbedded(Mobula mobula) {
+    public static boolean isEmbedded(Mobula mobula) {
         return mobula.cluster().nodes().stream().anyMatch(node -> node.name().equals("embedded"));
     }
 

@@ -1,11 +1,11 @@
-package io.mobula.serve;
+package io.mobula.serve.monitor;
 
+import io.mobula.serve.ServeStatus;
 import io.mobula.serve.core.Histogram;
 import io.mobula.serve.core.Window;
-import io.mobula.serve.monitor.RequestCounts;
 
 /** Counts the requests that a replica has run, with their durations. Thread safety: none. */
-final class ReplicaTraffic {
+public final class ReplicaTraffic {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final Window window = new Window(System.nanoTime());
@@ -14,7 +14,7 @@ final class ReplicaTraffic {
     private long errors;
 
     /** Adds the requests of one call. */
-    void add(int count, int failed, long beganNanos, long nowNanos) {
+    public void add(int count, int failed, long beganNanos, long nowNanos) {
         requests += count;
         errors += failed;
         for (int i = 0; i < count; i++) {
@@ -24,7 +24,7 @@ final class ReplicaTraffic {
         }
     }
 
-    ServeStatus.Traffic toStatus() {
+    public ServeStatus.Traffic toStatus() {
         Window.Rates rates = window.rates(System.nanoTime());
         return new ServeStatus.Traffic(
                 requests,
@@ -35,7 +35,7 @@ final class ReplicaTraffic {
                 rates.p99Nanos() / NANOS_PER_MILLI);
     }
 
-    RequestCounts counts() {
+    public RequestCounts counts() {
         return new RequestCounts(errors, durations.toPairs());
     }
 }
