@@ -8,6 +8,7 @@ import io.mobula.core.message.Demand;
 import io.mobula.core.share.Compute;
 import io.mobula.core.share.NodeShares;
 import io.mobula.core.share.QuotaLease;
+import io.mobula.project.usage.ShareCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

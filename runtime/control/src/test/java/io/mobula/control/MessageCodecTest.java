@@ -1,12 +1,11 @@
 package io.mobula.control;
 
-import static io.mobula.control.codec.ControlFormat.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.control.client.ListedJob;
-import io.mobula.control.proto.ToLeaderProto;
+import io.mobula.control.codec.UpdateCodec;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEvent;
 import io.mobula.core.control.ControlEvent.Cause;
@@ -71,7 +70,7 @@ class MessageCodecTest {
             Map.of(NODE, 1L, DRIVER, 0L));
 
     @Test
-    void decodesAnUpdateThatLeavesDeathsOut() throws Exception {
+    void decodesAnUpdateThatLeavesDeathsOut() {
         var first = new ControlEvent.Died(7, DRIVER, Cause.LEFT, "goodbye");
         var second = new ControlEvent.Died(300, EXECUTOR, Cause.CRASHED, "exit code 1");
         var selection =
@@ -79,7 +78,7 @@ class MessageCodecTest {
         var update = new StateUpdate(
                 Optional.empty(), List.of(first, second), 301, 5, Optional.empty(), List.of(), selection);
 
-        assertEquals(update, FORMAT.decode(FORMAT.encode(update, StateUpdate.class), StateUpdate.class));
+        assertEquals(update, UpdateCodec.decode(UpdateCodec.encode(update)));
     }
 
     @Test
@@ -191,13 +190,11 @@ class MessageCodecTest {
     }
 
     @Test
-    void readsTheHeartbeatOfAnotherVersionWellEnoughToRefuseIt() throws Exception {
-        byte[] bytes = HexFormat.of()
-                .parseHex("1a3c0a0410022003121209010000000000000011020000000000000018042005280632080a04100220031001"
-                        + "32080a060801100720013801a20103070207");
-        var beat = (ToLeader.Heartbeat) MessageCodec.decode(ToLeaderProto.parseFrom(bytes));
-        assertEquals(NODE, beat.process());
-        assertEquals(ID, beat.cluster());
+    void theBytesOfAHeartbeatNeverChange() {
+        String hex = HexFormat.of().formatHex(MessageCodec.encode(BEAT).build().toByteArray());
+        assertEquals(
+                "1a3c0a0410022003121209010000000000000011020000000000000018042005280632080a0410022003100132080a060801100720013801a20103070207",
+                hex);
     }
 
     @Test

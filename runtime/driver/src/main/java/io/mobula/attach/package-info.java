@@ -4,7 +4,7 @@
  * <p>{@code attach.server} is the node's side, and {@code attach.client} is the side that dials. They do not know each other,
  * and share only {@code attach.message}.
  *
- * <p>May depend on {@code call}, {@code control} (without Pekko), {@code code.Manifest} and {@code code.ClassVersion}, {@code core.control}, {@code core.id}, {@code report}, {@code api.error}, {@code wire.message}, Protobuf, slf4j.
+ * <p>May depend on {@code call}, {@code control} (without Pekko), {@code code.Manifest} and {@code code.ClassVersion}, {@code core.control}, {@code core.id}, {@code report}, {@code api.error}, Protobuf, slf4j.
  *
  * <p>Concurrency: blocking IO. A connection has virtual threads that read, ping and watch; the server adds one that pushes. {@code LeaseTable} decides and is
  * confined to the lock of its {@code DriverLeases}.

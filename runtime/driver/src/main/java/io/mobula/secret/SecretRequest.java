@@ -10,6 +10,7 @@ import java.util.List;
  * @param arguments those of the method of {@link ProjectSecrets} that the action stands for
  */
 public record SecretRequest(ProjectName project, Action action, List<String> arguments) {
+    /** Messages contain these names, so they must not change. */
     public enum Action {
         READ,
         LIST,

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** Adds up sampled stacks to a tree of methods. Pure. */
 final class FlameGraph {
-    /** A message has at most 100 records within each other. */
+    /** Protobuf reads no message that is nested more than 100 deep. */
     static final int MOST_DEPTH = 80;
 
     /** A method with less than one in this many samples is left out. It is too narrow to be drawn. */

@@ -388,11 +388,8 @@ public final class SpanRing implements BodyWatch {
     private static Ended ended(Span span, byte[] texts, TaskPosition position) {
         if (span.ending() != Ending.FAILED) return new Ended(span, Optional.empty(), Optional.empty(), position);
         String[] parts = new String(texts, StandardCharsets.UTF_8).split("\0", 4);
-        return new Ended(span, unlessEmpty(parts[2]), unlessEmpty(parts[1]), position);
-    }
-
-    private static Optional<String> unlessEmpty(String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(text);
+        return new Ended(
+                span, Optional.of(parts[2]), Optional.of(parts[1]).filter(place -> !place.isEmpty()), position);
     }
 
     private static String text(byte[] endedByZero) {

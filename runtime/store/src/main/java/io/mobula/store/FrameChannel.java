@@ -1,7 +1,9 @@
 package io.mobula.store;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import io.mobula.call.Conduit;
+import io.mobula.store.proto.BulkHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,9 +47,7 @@ final class FrameChannel implements AutoCloseable {
         }
         in.clear().limit(length);
         fill(in);
-        var header = new byte[length];
-        in.get(0, header);
-        return Optional.of(BulkCodec.decode(header, this::readMessage));
+        return Optional.of(BulkCodec.decode(in.flip(), this::readMessage));
     }
 
     private ByteString readMessage(int length) throws IOException {
@@ -103,8 +103,12 @@ final class FrameChannel implements AutoCloseable {
     }
 
     private void writeWhole(BulkFrame frame, ByteBuffer payload) throws IOException {
-        byte[] header = BulkCodec.encode(frame);
-        out.clear().putInt(header.length).put(header).flip();
+        BulkHeader header = BulkCodec.encode(frame);
+        out.clear().putInt(header.getSerializedSize());
+        var coded = CodedOutputStream.newInstance(out);
+        header.writeTo(coded);
+        coded.flush();
+        out.flip();
         ByteBuffer[] parts = {out, payload};
         while (out.hasRemaining() || payload.hasRemaining()) socket.write(parts);
     }

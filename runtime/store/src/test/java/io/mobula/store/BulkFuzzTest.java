@@ -7,9 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import io.mobula.api.resource.Bytes;
-import io.mobula.core.message.DurableValue;
-import io.mobula.durable.ValueRequest;
+import io.mobula.store.proto.BulkAskTurn;
+import io.mobula.store.proto.BulkData;
+import io.mobula.store.proto.BulkElsewhere;
+import io.mobula.store.proto.BulkHeader;
+import io.mobula.store.proto.BulkObject;
+import io.mobula.store.proto.BulkReadBlob;
+import io.mobula.store.proto.BulkReadObject;
+import io.mobula.wire.proto.ProcessIdProto;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -63,8 +70,8 @@ class BulkFuzzTest {
         victim.close();
     }
 
-    private static byte[] frame(BulkFrame frame) {
-        byte[] bytes = BulkCodec.encode(frame);
+    private static byte[] frame(BulkHeader header) {
+        byte[] bytes = header.toByteArray();
         return ByteBuffer.allocate(4 + bytes.length)
                 .putInt(bytes.length)
                 .put(bytes)
@@ -77,16 +84,34 @@ class BulkFuzzTest {
                 ByteBuffer.allocate(4).putInt(-1).array(),
                 ByteBuffer.allocate(4).putInt(Integer.MAX_VALUE).array(),
                 ByteBuffer.allocate(8).putInt(4).putInt(-1).array(),
-                ByteBuffer.allocate(5).putInt(1).put((byte) 99).array(),
-                frame(new BulkFrame.Data(7, 10)),
-                frame(new BulkFrame.Data(0, -1)),
-                frame(new BulkFrame.ReadObject(1, key(1), 0, 5 << 20)),
-                frame(new BulkFrame.ReadObject(1, key(1), -1, 1)),
-                frame(new BulkFrame.Elsewhere(1, Samples.NODE)),
-                frame(new BulkFrame.ReadBlob(1, "short", 0, 1)),
-                frame(new BulkFrame.OfferBlob(1, "../" + "a".repeat(61), 1)),
-                frame(new BulkFrame.AskTurn(1, new Subject.BlobBytes("short"), false, false)),
-                frame(new BulkFrame.AskValue(1, ValueRequest.LOAD, new DurableValue("short", 1))));
+                frame(BulkHeader.newBuilder().setId(1).build()),
+                frame(BulkHeader.newBuilder()
+                        .setId(7)
+                        .setData(BulkData.newBuilder().setLength(10))
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setData(BulkData.newBuilder().setLength(-1))
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setReadObject(BulkReadObject.newBuilder().setLength(5 << 20))
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setReadObject(BulkReadObject.newBuilder().setLength(1).setOffset(-1))
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setReadObject(BulkReadObject.newBuilder().setLength(1).setOwnerKind(2))
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setAskTurn(BulkAskTurn.newBuilder()
+                                .setObject(BulkObject.newBuilder()
+                                        .setOwner(ProcessIdProto.newBuilder().setKind(2))))
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setElsewhere(BulkElsewhere.getDefaultInstance())
+                        .build()),
+                frame(BulkHeader.newBuilder()
+                        .setReadBlob(BulkReadBlob.newBuilder().setLength(1).setSha256(ByteString.copyFromUtf8("short")))
+                        .build()));
     }
 
     @ParameterizedTest
@@ -100,7 +125,7 @@ class BulkFuzzTest {
     @Test
     void survivesRandomBytesAndIncompleteFrames() throws Exception {
         var random = new Random(20_261_125);
-        byte[] valid = frame(new BulkFrame.ReadObject(1, key(1), 0, 1000));
+        byte[] valid = frame(BulkCodec.encode(new BulkFrame.ReadObject(1, key(1), 0, 1000)));
         for (int cut = 1; cut < valid.length; cut++) {
             assertEquals(
                     "the peer closed the connection in the middle of a frame", sendBytes(Arrays.copyOf(valid, cut)));
@@ -118,7 +143,7 @@ class BulkFuzzTest {
     @Test
     void closesTheConnectionOfAPeerThatSendsTooManyRequests() throws Exception {
         put(objects, 2, bytes(2, BulkCodec.MAX_CHUNK_BYTES));
-        byte[] request = frame(new BulkFrame.ReadObject(1, key(2), 0, BulkCodec.MAX_CHUNK_BYTES));
+        byte[] request = frame(BulkCodec.encode(new BulkFrame.ReadObject(1, key(2), 0, BulkCodec.MAX_CHUNK_BYTES)));
         var many = ByteBuffer.allocate(request.length * (BulkConnection.MAX_UNANSWERED + 100));
         while (many.hasRemaining()) many.put(request);
         String reason = sendBytes(many.array());

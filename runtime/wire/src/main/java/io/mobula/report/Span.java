@@ -39,7 +39,7 @@ public record Span(
             this.code = code;
         }
 
-        /** The number in the ring of spans, below 8. */
+        /** The number used in messages, below 8. It must never change. */
         public int code() {
             return code;
         }
@@ -62,7 +62,7 @@ public record Span(
             this.code = code;
         }
 
-        /** The number in the ring of spans, below 4. */
+        /** The number used in messages, below 4. It must never change. */
         public int code() {
             return code;
         }

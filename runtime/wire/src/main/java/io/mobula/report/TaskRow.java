@@ -25,22 +25,28 @@ public record TaskRow(
         Optional<String> error,
         Optional<String> place) {
     public enum State {
-        RUNNING,
+        RUNNING(1),
         /** Waits for a slot. */
-        WAITING,
+        WAITING(2),
         /** Waits for the bytes of its arguments. */
-        FETCHING,
-        FINISHED,
-        FAILED,
-        CANCELLED,
+        FETCHING(3),
+        FINISHED(4),
+        FAILED(5),
+        CANCELLED(6),
         /** The task was cancelled or ran out of time, but still runs. */
-        STUCK,
+        STUCK(7),
         /** Waits at its owner until a node or its actor accepts it. */
-        QUEUED,
+        QUEUED(8),
         /** Waits at its owner until its arguments are computed. */
-        BLOCKED,
+        BLOCKED(9),
         /** Waits at its owner for the delay before a retry. */
-        DELAYED;
+        DELAYED(10);
+
+        private final int code;
+
+        State(int code) {
+            this.code = code;
+        }
 
         public boolean hasEnded() {
             return this == FINISHED || this == FAILED || this == CANCELLED;
@@ -48,6 +54,11 @@ public record TaskRow(
 
         public boolean runs() {
             return this == RUNNING || this == STUCK;
+        }
+
+        /** The number used in messages. It must never change. */
+        public int code() {
+            return code;
         }
     }
 }

@@ -27,6 +27,7 @@ import io.mobula.watch.WatchAnswer;
 import io.mobula.watch.WatchAsk;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,9 +153,19 @@ class AttachCodecTest {
     }
 
     @Test
+    void theEncodingIsStable() {
+        var resume = new ToNode.ResumeJob(DRIVER, CAPABILITY, "job", new Progress(4, 9, 8), 9, List.of());
+        String hex = HexFormat.of().formatHex(AttachCodec.encode(3, resume));
+        assertEquals(
+                "0803" + "1a29" + "0a06080110072001" + "121030313233343536373839616263646566" + "1a036a6f62"
+                        + "2206080410091808" + "2809",
+                hex);
+    }
+
+    @Test
     void malformedMessagesAreRefused() {
-        assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(new byte[] {8, 99}));
-        assertThrows(AttachProtocolException.class, () -> AttachCodec.toDriver(new byte[] {8, 99}));
+        assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(new byte[] {8, 1}));
+        assertThrows(AttachProtocolException.class, () -> AttachCodec.toDriver(new byte[] {8, 1}));
         assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(new byte[] {-1, -1, 3}));
         byte[] ahead = AttachCodec.encode(1, new ToNode.ResumeJob(DRIVER, CAPABILITY, "", Progress.NONE, 1, List.of()));
         AttachProtocolException e = assertThrows(AttachProtocolException.class, () -> AttachCodec.toNode(ahead));

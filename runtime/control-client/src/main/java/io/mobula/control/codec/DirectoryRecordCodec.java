@@ -4,6 +4,7 @@ import io.mobula.control.proto.ActorRecordProto;
 import io.mobula.control.proto.ActorSpecProto;
 import io.mobula.control.proto.BundleIdProto;
 import io.mobula.control.proto.DemandProto;
+import io.mobula.control.proto.DirectoryChangeProto;
 import io.mobula.control.proto.DirectoryEntryProto;
 import io.mobula.control.proto.DirectoryRequestProto;
 import io.mobula.control.proto.GroupIdProto;
@@ -13,6 +14,7 @@ import io.mobula.control.proto.LaneProto;
 import io.mobula.control.proto.NodesProto;
 import io.mobula.core.directory.ActorRecord;
 import io.mobula.core.directory.ActorSpec;
+import io.mobula.core.directory.DirectoryChange;
 import io.mobula.core.directory.GroupRecord;
 import io.mobula.core.directory.GroupSpec;
 import io.mobula.core.directory.OwnProcess;
@@ -91,6 +93,21 @@ public final class DirectoryRecordCodec {
             case STATE_NOT_SET -> throw new IllegalArgumentException("unknown state of a placement group");
         };
         return new GroupRecord(spec(proto.getSpec()), proto.getVersion(), proto.getEpoch(), state);
+    }
+
+    public static DirectoryChangeProto change(DirectoryChange change) {
+        var proto = DirectoryChangeProto.newBuilder().setSince(change.since()).setVersion(change.version());
+        for (ActorRecord actor : change.actors()) proto.addActors(record(actor));
+        for (GroupRecord group : change.groups()) proto.addGroups(record(group));
+        return proto.build();
+    }
+
+    public static DirectoryChange change(DirectoryChangeProto proto) {
+        return new DirectoryChange(
+                proto.getSince(),
+                proto.getVersion(),
+                proto.getActorsList().stream().map(DirectoryRecordCodec::record).toList(),
+                proto.getGroupsList().stream().map(DirectoryRecordCodec::record).toList());
     }
 
     static ActorSpecProto spec(ActorSpec spec) {

@@ -1,15 +1,19 @@
 package io.mobula.control.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.mobula.control.proto.ControlAnswerProto;
 import io.mobula.control.proto.ControlEntryProto;
 import io.mobula.control.proto.NodeOffersProto;
 import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
+import io.mobula.core.control.EntryAnswer;
 import io.mobula.core.control.NodeRole;
 import io.mobula.core.directory.DirectoryEntry;
+import io.mobula.core.directory.DirectoryReply;
 import io.mobula.wire.CommonProtos;
+import java.util.Optional;
 
-/** Converts entries of the control log to and from bytes. */
+/** Converts entries of the control log, and the answers of applying them, to and from bytes. */
 public final class EntryCodec {
     private EntryCodec() {}
 
@@ -34,10 +38,10 @@ public final class EntryCodec {
                         .setProcess(CommonProtos.process(down.node()))
                         .setCause(RecordCodec.cause(down.cause()))
                         .setDetail(down.detail()));
-            case ControlEntry.NodeDraining(var draining) -> proto.setNodeDraining(DrainCodec.encode(draining));
+            case ControlEntry.NodeDraining(var draining) -> proto.setNodeDraining(OperationCodec.encode(draining));
             case ControlEntry.NodeUndrained(var node) -> proto.setNodeUndrained(CommonProtos.process(node));
             case ControlEntry.NodesOffered(var offers) ->
-                proto.setNodesOffered(NodeOffersProto.newBuilder().addAllOffers(DrainCodec.encodeOffers(offers)));
+                proto.setNodesOffered(NodeOffersProto.newBuilder().addAllOffers(OperationCodec.encodeOffers(offers)));
             case ControlEntry.JobStarted started ->
                 proto.setJobStarted(ControlEntryProto.JobStarted.newBuilder()
                         .setRequest(CommonProtos.id(started.request()))
@@ -87,11 +91,11 @@ public final class EntryCodec {
                 yield new ControlEntry.NodeDown(
                         CommonProtos.process(down.getProcess()), RecordCodec.cause(down.getCause()), down.getDetail());
             }
-            case NODE_DRAINING -> new ControlEntry.NodeDraining(DrainCodec.decode(proto.getNodeDraining()));
+            case NODE_DRAINING -> new ControlEntry.NodeDraining(OperationCodec.decode(proto.getNodeDraining()));
             case NODE_UNDRAINED -> new ControlEntry.NodeUndrained(CommonProtos.process(proto.getNodeUndrained()));
             case NODES_OFFERED ->
                 new ControlEntry.NodesOffered(
-                        DrainCodec.decodeOffers(proto.getNodesOffered().getOffersList()));
+                        OperationCodec.decodeOffers(proto.getNodesOffered().getOffersList()));
             case JOB_STARTED -> {
                 var started = proto.getJobStarted();
                 yield new ControlEntry.JobStarted(
@@ -119,5 +123,19 @@ public final class EntryCodec {
                         .toList());
             case ENTRY_NOT_SET -> throw new InvalidProtocolBufferException("unknown type of control entry");
         };
+    }
+
+    public static byte[] encodeAnswer(EntryAnswer answer) {
+        var proto = ControlAnswerProto.newBuilder();
+        answer.process().ifPresent(process -> proto.setProcess(CommonProtos.process(process)));
+        for (DirectoryReply reply : answer.replies()) proto.addReplies(DirectoryCodec.encode(reply));
+        return proto.build().toByteArray();
+    }
+
+    public static EntryAnswer decodeAnswer(byte[] bytes) throws InvalidProtocolBufferException {
+        var proto = ControlAnswerProto.parseFrom(bytes);
+        return new EntryAnswer(
+                proto.hasProcess() ? Optional.of(CommonProtos.process(proto.getProcess())) : Optional.empty(),
+                proto.getRepliesList().stream().map(DirectoryCodec::decode).toList());
     }
 }

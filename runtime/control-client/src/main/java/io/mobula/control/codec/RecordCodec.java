@@ -3,7 +3,6 @@ package io.mobula.control.codec;
 import io.mobula.control.proto.BlamedActorsProto;
 import io.mobula.control.proto.CodePartProto;
 import io.mobula.control.proto.DeathProto;
-import io.mobula.control.proto.EarlierDeathsProto;
 import io.mobula.control.proto.ExecutorProto;
 import io.mobula.control.proto.JobProto;
 import io.mobula.control.proto.ListedNodeProto;
@@ -15,23 +14,20 @@ import io.mobula.core.control.ClusterView;
 import io.mobula.core.control.ControlEntry;
 import io.mobula.core.control.ControlEvent.Cause;
 import io.mobula.core.control.ControlEvent.Died;
-import io.mobula.core.control.ControlEvent.EarlierDeaths;
 import io.mobula.core.control.Draining;
 import io.mobula.core.control.Job;
 import io.mobula.core.control.NodeDescription;
 import io.mobula.core.control.Release;
 import io.mobula.core.id.ActorId;
-import io.mobula.core.id.ProcessSet;
 import io.mobula.core.message.Demand;
 import io.mobula.core.message.JobShare;
 import io.mobula.core.message.PushId;
 import io.mobula.core.message.Share;
 import io.mobula.wire.CommonProtos;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts the records that occur in log entries and snapshots to and from Protobuf: nodes, jobs, deaths, views. */
+/** Converts the records that occur in log entries, snapshots and messages to and from Protobuf: nodes, jobs, deaths, views. */
 public final class RecordCodec {
     private RecordCodec() {}
 
@@ -91,10 +87,11 @@ public final class RecordCodec {
     }
 
     public static ViewProto view(ClusterView view) {
-        var proto =
-                ViewProto.newBuilder().setVersion(view.version()).addAllOffers(DrainCodec.encodeOffers(view.offers()));
+        var proto = ViewProto.newBuilder()
+                .setVersion(view.version())
+                .addAllOffers(OperationCodec.encodeOffers(view.offers()));
         for (ClusterView.Node node : view.nodes()) proto.addNodes(listed(node));
-        for (Draining draining : view.draining()) proto.addDraining(DrainCodec.encode(draining));
+        for (Draining draining : view.draining()) proto.addDraining(OperationCodec.encode(draining));
         for (ClusterView.Executor executor : view.executors()) proto.addExecutors(executor(executor));
         return proto.build();
     }
@@ -114,11 +111,13 @@ public final class RecordCodec {
         return new ClusterView(
                         proto.getVersion(),
                         proto.getNodesList().stream().map(RecordCodec::listed).toList(),
-                        proto.getDrainingList().stream().map(DrainCodec::decode).toList(),
+                        proto.getDrainingList().stream()
+                                .map(OperationCodec::decode)
+                                .toList(),
                         proto.getExecutorsList().stream()
                                 .map(RecordCodec::executor)
                                 .toList())
-                .withOffers(DrainCodec.decodeOffers(proto.getOffersList()));
+                .withOffers(OperationCodec.decodeOffers(proto.getOffersList()));
     }
 
     public static JobProto job(Job job) {
@@ -193,26 +192,6 @@ public final class RecordCodec {
                 proto.getRanList().stream()
                         .map(push -> new PushId(CommonProtos.process(push.getOwner()), push.getTask(), push.getPush()))
                         .toList());
-    }
-
-    static EarlierDeathsProto earlier(EarlierDeaths earlier) {
-        var proto = EarlierDeathsProto.newBuilder().setLast(earlier.last());
-        long before = 0;
-        for (long bound : earlier.processes().bounds()) {
-            proto.addSteps(bound - before);
-            before = bound;
-        }
-        return proto.build();
-    }
-
-    static EarlierDeaths earlier(EarlierDeathsProto proto) {
-        var bounds = new ArrayList<Long>();
-        long bound = 0;
-        for (long step : proto.getStepsList()) {
-            bound += step;
-            bounds.add(bound);
-        }
-        return new EarlierDeaths(proto.getLast(), ProcessSet.ofBounds(bounds));
     }
 
     static int cause(Cause cause) {

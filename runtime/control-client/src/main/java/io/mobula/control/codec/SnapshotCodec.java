@@ -47,7 +47,7 @@ public final class SnapshotCodec {
         state.jobs().forEach((driver, job) -> proto.addDrivers(driver(driver, job)));
         state.lingering().forEach((driver, job) -> proto.addLingering(driver(driver, job)));
         DeathList deaths = state.published().deaths();
-        if (deaths.earlier().last() > 0) proto.setEarlierDeaths(RecordCodec.earlier(deaths.earlier()));
+        if (deaths.earlier().last() > 0) proto.setEarlierDeaths(UpdateCodec.encode(deaths.earlier()));
         deaths.recent().forEach(died -> proto.addDeaths(RecordCodec.death(died)));
         var listed = state.published().membership().byProcess();
         for (ClusterView.Node one : state.published().view().nodes())
@@ -88,7 +88,7 @@ public final class SnapshotCodec {
         Directory directory = DirectorySnapshotCodec.decode(proto.getDirectory());
         ClusterView view = RecordCodec.view(proto.getView());
         var deaths = DeathList.of(
-                RecordCodec.earlier(proto.getEarlierDeaths()),
+                UpdateCodec.decode(proto.getEarlierDeaths()),
                 proto.getDeathsList().stream().map(RecordCodec::death).toList());
         var published = new PublishedState(
                 view,

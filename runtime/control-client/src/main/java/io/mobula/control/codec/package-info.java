@@ -1,5 +1,5 @@
 /**
- * Converts the core's control records to and from Protobuf, for the log and its snapshots. Messages use {@link io.mobula.control.codec.ControlFormat}.
+ * Converts the core's control records to and from Protobuf, for the log, its snapshots and messages.
  *
  * <p>May depend on {@code core.*} and Protobuf. Stateless. Types and values that this version does not know cause an error.
  */

@@ -1,6 +1,5 @@
 package io.mobula.control.codec;
 
-import static io.mobula.control.codec.ControlFormat.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -121,9 +120,8 @@ class ControlCodecTest {
     void decodesEveryAnswer() throws Exception {
         var answer = new EntryAnswer(
                 Optional.of(NODE), List.of(new DirectoryReply.Done(), new DirectoryReply.Refused("why")));
-        assertEquals(answer, FORMAT.decode(FORMAT.encode(answer, EntryAnswer.class), EntryAnswer.class));
-        assertEquals(
-                EntryAnswer.NONE, FORMAT.decode(FORMAT.encode(EntryAnswer.NONE, EntryAnswer.class), EntryAnswer.class));
+        assertEquals(answer, EntryCodec.decodeAnswer(EntryCodec.encodeAnswer(answer)));
+        assertEquals(EntryAnswer.NONE, EntryCodec.decodeAnswer(EntryCodec.encodeAnswer(EntryAnswer.NONE)));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.mobula.control.codec;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.mobula.api.ObjectId;
@@ -176,7 +175,7 @@ class DirectoryCodecTest {
     @Test
     void decodesAChange() {
         var change = new DirectoryChange(2, 6, actors(), groups());
-        assertEquals(change, sent(change));
+        assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
     }
 
     @Test
@@ -254,12 +253,7 @@ class DirectoryCodecTest {
                     List.of(
                             new GroupRecord(PAIR, 3, 1, new GroupRecord.Waiting(why)),
                             new GroupRecord(PAIR, 4, 1, new GroupRecord.Removed("x", true))));
-            assertEquals(change, sent(change));
+            assertEquals(change, DirectoryRecordCodec.change(DirectoryRecordCodec.change(change)));
         }
-    }
-
-    private static DirectoryChange sent(DirectoryChange change) {
-        byte[] bytes = ControlFormat.FORMAT.encode(change, DirectoryChange.class);
-        return assertDoesNotThrow(() -> ControlFormat.FORMAT.decode(bytes, DirectoryChange.class));
     }
 }

@@ -1,12 +1,10 @@
 package io.mobula.control.log;
 
 import io.mobula.api.spi.AtomicFile;
-import io.mobula.control.codec.ControlFormat;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.control.codec.SnapshotCodec;
 import io.mobula.control.proto.ControlSnapshotProto;
 import io.mobula.core.control.ControlState;
-import io.mobula.core.control.EntryAnswer;
 import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
@@ -146,7 +144,7 @@ final class ControlStateMachine extends BaseStateMachine {
                 state = applied.state();
                 updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
                 listener.applied(state);
-                answer = ControlFormat.FORMAT.encode(applied.answer(), EntryAnswer.class);
+                answer = EntryCodec.encodeAnswer(applied.answer());
             }
             mark.write(entry.getIndex());
             bytesSince += bytes.length;

@@ -2,7 +2,6 @@ package io.mobula.control.log;
 
 import io.mobula.api.error.ErrorCode;
 import io.mobula.api.error.StartException;
-import io.mobula.control.codec.ControlFormat;
 import io.mobula.control.codec.EntryCodec;
 import io.mobula.control.log.LogSettings.Start;
 import io.mobula.core.control.ControlEntry;
@@ -174,7 +173,7 @@ public final class RatisLog implements ControlLog {
 
     private static CompletionStage<EntryAnswer> answer(byte[] reply) {
         try {
-            return CompletableFuture.completedFuture(ControlFormat.FORMAT.decode(reply, EntryAnswer.class));
+            return CompletableFuture.completedFuture(EntryCodec.decodeAnswer(reply));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }

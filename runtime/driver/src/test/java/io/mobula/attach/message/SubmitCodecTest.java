@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mobula.attach.proto.SubmitAnswerProto;
+import io.mobula.attach.proto.SubmitAskProto;
 import io.mobula.code.ClassVersion;
 import io.mobula.code.Manifest;
 import io.mobula.output.Chunk;
@@ -13,6 +15,7 @@ import io.mobula.submit.message.SubmitAnswer;
 import io.mobula.submit.message.SubmitAnswer.Listed;
 import io.mobula.submit.message.SubmitAsk;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,6 +108,20 @@ class SubmitCodecTest {
         assertEquals(5, chunk.start());
         assertArrayEquals(new byte[] {0, -1, 10}, chunk.bytes());
         assertEquals(true, chunk.last());
+    }
+
+    @Test
+    void theEncodingOfAStopIsStable() {
+        byte[] bytes = AttachCodec.encode(3, new ToNode.Submitted(new SubmitAsk.Stop("job-1")));
+        assertEquals("08035a071a056a6f622d31", HexFormat.of().formatHex(bytes));
+    }
+
+    @Test
+    void unknownMessagesAreRefused() {
+        assertThrows(IllegalArgumentException.class, () -> ReportCodec.submitted(SubmitAskProto.getDefaultInstance()));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> ReportCodec.decode(SubmitAnswerProto.getDefaultInstance(), ToDriver.Submitted.class));
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.mobula.attach.message;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.mobula.attach.proto.WatchAskProto;
 import io.mobula.core.host.HostResourceUsers;
 import io.mobula.core.id.ActorId;
 import io.mobula.core.id.GroupId;
@@ -205,13 +207,10 @@ class WatchCodecTest {
     }
 
     @Test
-    void anEmptyJobOrNameMatchesAllTasks() throws Exception {
-        var empty = new WatchAsk.Filter(Optional.of(""), Optional.empty(), Optional.of(""));
-        byte[] bytes = AttachCodec.encode(1, tasks(empty));
-        assertEquals(tasks(WatchAsk.Filter.NONE), AttachCodec.toNode(bytes).message());
-    }
-
-    private static ToNode tasks(WatchAsk.Filter filter) {
-        return new ToNode.Watch(new WatchAsk.Tasks(filter, WatchAsk.Scope.ALL, TaskPosition.START, 1));
+    void anUnknownStateIsRefused() {
+        var unknown = WatchAskProto.newBuilder()
+                .setTasks(WatchAskProto.Tasks.newBuilder().setState(99))
+                .build();
+        assertThrows(IllegalArgumentException.class, () -> ReportCodec.watch(unknown));
     }
 }
