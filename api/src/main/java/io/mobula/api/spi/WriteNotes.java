@@ -47,11 +47,11 @@ public record WriteNotes(Path copy) {
         return Files.exists(noteOf(path, REWRITTEN), NOFOLLOW_LINKS);
     }
 
-    void noteAppended(String path) throws IOException {
+    public void noteAppended(String path) throws IOException {
         add(noteOf(path, ""));
     }
 
-    void noteRewritten(String path) throws IOException {
+    public void noteRewritten(String path) throws IOException {
         add(noteOf(path, REWRITTEN));
     }
 
