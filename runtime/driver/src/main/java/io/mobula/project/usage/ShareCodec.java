@@ -44,7 +44,7 @@ public final class ShareCodec {
         return proto.build();
     }
 
-    static byte[] encode(UUID cluster, List<QuotaLease> leases) {
+    public static byte[] encode(UUID cluster, List<QuotaLease> leases) {
         var proto = LeasesProto.newBuilder().setCluster(CommonProtos.id(cluster));
         for (QuotaLease lease : leases)
             proto.addLeases(LeasesProto.Lease.newBuilder()
@@ -72,7 +72,7 @@ public final class ShareCodec {
     }
 
     /** Ignores the leases of another cluster, which come from its backup. */
-    static List<QuotaLease> decode(UUID cluster, byte[] bytes) throws IOException {
+    public static List<QuotaLease> decode(UUID cluster, byte[] bytes) throws IOException {
         LeasesProto proto = LeasesProto.parseFrom(bytes);
         if (!CommonProtos.id(proto.getCluster()).equals(cluster)) return List.of();
         return proto.getLeasesList().stream()
