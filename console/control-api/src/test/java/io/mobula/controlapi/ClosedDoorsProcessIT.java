@@ -21,6 +21,7 @@ import io.mobula.config.ApiConfig;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.ControlPeer;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
 import io.mobula.discovery.SupervisorState;
 import io.mobula.tls.Credentials;
 import io.mobula.tls.TokenCertificate;
@@ -95,7 +96,7 @@ class ClosedDoorsProcessIT {
         mobula = cluster.connect();
         assertEquals(PRIVATE, Workflows.on(mobula).start(ECHO, PRIVATE).result());
         token = Files.readString(folder.token()).strip();
-        state = SupervisorState.read(folder).orElseThrow();
+        state = SupervisorState.read(ClusterFiles.in(folder.dir())).orElseThrow();
         api = URI.create(Files.readString(folder.nodeData("node-1").resolve(ApiConfig.URL_FILE))
                 .strip());
     }

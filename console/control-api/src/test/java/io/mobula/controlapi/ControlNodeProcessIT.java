@@ -14,6 +14,7 @@ import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.job.Target;
 import io.mobula.controlapi.operation.ApiJson;
+import io.mobula.discovery.ClusterFiles;
 import io.mobula.discovery.SupervisorState;
 import io.mobula.report.CommandChange;
 import io.mobula.services.WatchService;
@@ -232,7 +233,7 @@ class ControlNodeProcessIT {
     }
 
     private ProcessHandle node() {
-        long pid = SupervisorState.read(new ClusterFolder(folder))
+        long pid = SupervisorState.read(ClusterFiles.in(folder))
                 .orElseThrow()
                 .nodes()
                 .getFirst()

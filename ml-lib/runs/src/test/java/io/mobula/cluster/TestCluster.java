@@ -9,6 +9,7 @@ import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.JvmCommand;
 import io.mobula.cli.control.ControlSource;
 import io.mobula.cli.job.Target;
+import io.mobula.discovery.ClusterFiles;
 import io.mobula.discovery.SupervisorState;
 import io.mobula.services.ControlService;
 import java.io.File;
@@ -135,7 +136,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private boolean isReady() throws IOException {
-        return SupervisorState.read(folder)
+        return SupervisorState.read(ClusterFiles.in(folder.dir()))
                 .filter(state -> state.pid() == supervisor.pid() && state.phase() == SupervisorState.Phase.READY)
                 .isPresent();
     }
@@ -145,7 +146,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public ConnectOptions options() throws IOException {
-        String addresses = SupervisorState.read(folder).orElseThrow().nodes().stream()
+        String addresses = SupervisorState.read(ClusterFiles.in(folder.dir())).orElseThrow().nodes().stream()
                 .map(SupervisorState.Node::address)
                 .collect(Collectors.joining(","));
         return ConnectOptions.to(addresses).withDirectory(folder.dir());
@@ -193,7 +194,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     public List<SupervisorState.Node> nodes() {
-        return SupervisorState.read(folder).orElseThrow().nodes();
+        return SupervisorState.read(ClusterFiles.in(folder.dir())).orElseThrow().nodes();
     }
 
     /** Runs a command of {@code mobula} for the cluster in this folder. Returns its output, and throws if it fails. */
@@ -231,7 +232,7 @@ public final class TestCluster implements AutoCloseable {
     /** Drains the node for a restart. Returns when its old process has ended. */
     public void restart(String node) throws Exception {
         ProcessHandle process = process(node);
-        String other = SupervisorState.read(folder).orElseThrow().nodes().stream()
+        String other = SupervisorState.read(ClusterFiles.in(folder.dir())).orElseThrow().nodes().stream()
                 .filter(candidate -> !candidate.name().equals(node))
                 .findFirst()
                 .orElseThrow()

@@ -7,6 +7,7 @@ import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.job.Target;
 import io.mobula.config.ConfigSources;
 import io.mobula.config.MobulaConfig;
+import io.mobula.discovery.ClusterFiles;
 import io.mobula.discovery.SupervisorState;
 import io.mobula.report.ClusterStatus;
 import io.mobula.services.StatusService;
@@ -89,7 +90,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private boolean isReady() throws IOException {
         if (!supervisor.isAlive()) throw new AssertionError(Files.readString(log));
-        return SupervisorState.read(folder)
+        return SupervisorState.read(ClusterFiles.in(folder.dir()))
                 .filter(state -> state.phase() == SupervisorState.Phase.READY)
                 .isPresent();
     }
@@ -125,7 +126,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     SupervisorState state() {
-        return SupervisorState.read(folder).orElseThrow();
+        return SupervisorState.read(ClusterFiles.in(folder.dir())).orElseThrow();
     }
 
     /** The node's current process. */

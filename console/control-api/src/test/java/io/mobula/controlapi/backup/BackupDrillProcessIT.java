@@ -11,6 +11,7 @@ import io.mobula.api.spi.RunStorage;
 import io.mobula.cli.Main;
 import io.mobula.cli.cluster.ClusterFolder;
 import io.mobula.cli.cluster.JvmCommand;
+import io.mobula.discovery.ClusterFiles;
 import io.mobula.discovery.SupervisorState;
 import io.mobula.serve.Serve;
 import io.mobula.system.FileTrees;
@@ -178,7 +179,7 @@ class BackupDrillProcessIT {
 
     private static Mobula connect(Path dir, String project) {
         String address =
-                SupervisorState.read(new ClusterFolder(dir)).orElseThrow().livingAddress();
+                SupervisorState.read(ClusterFiles.in(dir)).orElseThrow().livingAddress();
         return Mobula.connect(ConnectOptions.to(address).withDirectory(dir).withProject(project));
     }
 
