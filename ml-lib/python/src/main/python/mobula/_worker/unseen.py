@@ -53,6 +53,8 @@ def watch(find: Callable[[str], Withheld | None], refuse: Callable[[Withheld, st
         presence.replace(owner, name, _measuring(getattr(owner, name)))
     presence.replace(os, "scandir", _scanning(os.scandir))
     presence.replace(os, "mkdir", _making(os.mkdir))
+    if sys.version_info < (3, 11):  # its pathlib has kept the function since its import
+        vars(Path)["_accessor"].mkdir = os.mkdir
 
 
 def show_to_kernel(place: str) -> None:
