@@ -1,8 +1,8 @@
 package io.mobula.folders;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
+import io.mobula.api.spi.AtomicFile;
 import io.mobula.api.spi.IgnoreRules;
 import io.mobula.api.spi.OwnListings;
 import io.mobula.api.spi.PrintableText;
@@ -128,7 +128,7 @@ final class Placeholders implements AutoCloseable {
         if (!listed.equals(watches.keySet())) {
             Path draft =
                     Files.writeString(root.resolveSibling("placeholders.new"), String.join("\0", watches.keySet()));
-            Files.move(draft, list(), ATOMIC_MOVE);
+            AtomicFile.rename(draft, list());
             listed = Set.copyOf(watches.keySet());
         }
         isOutdated = false;

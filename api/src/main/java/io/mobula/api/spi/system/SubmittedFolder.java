@@ -211,7 +211,7 @@ public record SubmittedFolder(Path path) {
 
     boolean confirm() throws IOException {
         if (!Files.exists(path.resolve(APPENDED_NEXT))) return false;
-        Files.move(path.resolve(APPENDED_NEXT), path.resolve(APPENDED), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.rename(path.resolve(APPENDED_NEXT), path.resolve(APPENDED));
         return true;
     }
 
